@@ -1,8 +1,5 @@
 package org.posthouse.dav;
 
-import org.posthouse.jmap.web.MailRouter;
-import org.posthouse.jmap.web.MailRoutes;
-import org.posthouse.jmap.web.MailVisit;
 import io.helidon.webserver.CloseConnectionException;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
@@ -13,43 +10,40 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.zip.GZIPOutputStream;
 import org.posthouse.frontend.DavPaths;
 import org.posthouse.frontend.JmapRelay;
+import org.posthouse.http.HttpRequests;
+import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 
-/// CalDAV and CardDAV over HTTP.
-final class DavRoute implements MailRoutes {
-    @Override
-    public void register(MailRouter router) {
-        router.any(DavRoute::serves, DavRoute::serve);
-    }
-
-    static boolean serves(ServerRequest request) {
+/// Carries CalDAV and CardDAV requests between HTTP and [Dav].
+public record DavRoute(Dav dav) {
+    /// Whether a request is one for DAV.
+    public static boolean serves(ServerRequest request) {
         return DavPaths.serves(
                 request.prologue().method().text(), request.prologue().uriPath().rawPath());
     }
 
-    private static void serve(MailVisit visit) throws IOException {
-        var prologue = visit.request().prologue();
+    /// Answers a request of a user who has logged in.
+    public void serve(ServerRequest http, ServerResponse response, String user, MailStore store) throws IOException {
         DavRequest request = new DavRequest(
-                prologue.method().text(),
-                prologue.uriPath().rawPath(),
-                visit::header,
-                visit.body().readNBytes(Dav.BODY_BYTES_MAX + 1),
-                visit.header(JmapRelay.REQUEST_ID).orElseThrow());
-        DavResponse answer = visit.arrival().served().dav().answer(request, visit.user(), visit.store());
+                http.prologue().method().text(),
+                http.prologue().uriPath().rawPath(),
+                name -> HttpRequests.header(http, name),
+                HttpRequests.body(http).readNBytes(Dav.BODY_BYTES_MAX + 1),
+                HttpRequests.header(http, JmapRelay.REQUEST_ID).orElseThrow());
+        DavResponse answer = dav.answer(request, user, store);
         if (request.method().equals("HEAD")) {
             long length = length(answer.body());
-            ServerResponse response = begin(visit, answer);
-            response.contentLength(length);
+            begin(response, answer).contentLength(length);
             response.send(new byte[0]);
             return;
         }
         if (answer.streamed()) {
-            stream(visit, answer);
+            stream(begin(response, answer), answer, HttpRequests.takesGzip(http));
             return;
         }
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         answer.body().write(body);
-        begin(visit, answer).send(body.toByteArray());
+        begin(response, answer).send(body.toByteArray());
     }
 
     private static long length(DavResponse.Body body) throws IOException {
@@ -68,15 +62,14 @@ final class DavRoute implements MailRoutes {
         return bytes.sum();
     }
 
-    private static ServerResponse begin(MailVisit visit, DavResponse answer) {
-        answer.headers().forEach(visit.response()::header);
-        return visit.response().status(answer.status());
+    private static ServerResponse begin(ServerResponse response, DavResponse answer) {
+        answer.headers().forEach(response::header);
+        return response.status(answer.status());
     }
 
     /// After a failure the stream is left unfinished, so that the front end repeats the request.
-    private static void stream(MailVisit visit, DavResponse answer) throws IOException {
-        ServerResponse response = begin(visit, answer);
-        OutputStream out = visit.takesGzip()
+    private static void stream(ServerResponse response, DavResponse answer, boolean gzip) throws IOException {
+        OutputStream out = gzip
                 ? new GZIPOutputStream(
                         response.header("Content-Encoding", "gzip").outputStream(), 16 << 10)
                 : response.outputStream();

@@ -1,17 +1,13 @@
 package org.posthouse.frontend;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import org.posthouse.directory.DirectoryClient.Verified;
 import org.posthouse.frontend.WebCredentials.Authorization;
 import org.posthouse.frontend.WebCredentials.Cookie;
 import org.posthouse.link.Link;
-import org.posthouse.link.Opening;
 import org.posthouse.login.AccessLog.Result;
 import org.posthouse.login.LoginThrottle;
 import org.posthouse.session.LoginGate;
@@ -98,8 +94,8 @@ final class JmapLogins {
 
     /// The call [JmapRelay#SESSION].
     static Optional<Home> ask(Link node, Cookie cookie, Duration deadline) throws IOException {
-        var head = new Opening(JmapRelay.SESSION, new TreeMap<>());
-        String[] words = new String(node.call(head, cookie.secret().getBytes(UTF_8), deadline), UTF_8).split(" ", 2);
+        String[] words =
+                JmapRelay.SESSION.within(deadline).ask(node, cookie.secret()).split(" ", 2);
         return words.length < 2 ? Optional.empty() : Optional.of(new Home(words[0], words[1]));
     }
 }

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -16,7 +15,11 @@ import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpRequest;
 import org.posthouse.delivery.SpoolSpace;
 import org.posthouse.link.Link;
-import org.posthouse.link.Opening;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.call.Codec;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.LinkNotice;
+import org.posthouse.link.call.RequestCodec;
 import org.posthouse.login.LoginThrottle;
 
 /// Brings JMAP requests to the owner of their user's mail (docs/design/web.md). A request is kept whole and has an id,
@@ -29,12 +32,15 @@ public final class JmapRelay {
     /// A field.
     public static final String VIRTUAL_SERVER = "virtual-server";
 
-    /// Kind of the call that asks any node whose a cookie is. Answer: the virtual server, a blank and
-    /// the user; or nothing.
-    public static final String SESSION = "jmap-session";
+    /// Asks any node whose session a cookie's secret is. The answer is the virtual server, a blank and the user; or
+    /// empty.
+    public static final LinkCall<String, String> SESSION = LinkCall.of(
+                    "jmap-session", RequestCodec.body(Codec.TEXT), Codec.TEXT)
+            .from(LinkServices::nodesAndFrontEnds);
 
-    /// Kind of the notice that all nodes get now and then while there are requests, so that heirs can get ready.
-    public static final String IN_USE = "jmap-in-use";
+    /// All nodes get this notice now and then while there are requests, so that heirs can get ready.
+    public static final LinkNotice<Void> IN_USE =
+            new LinkNotice<>("jmap-in-use", RequestCodec.NONE, LinkServices::nodesAndFrontEnds);
 
     /// Header of a request: a repeat with the same value changes nothing twice.
     public static final String REQUEST_ID = "Idempotency-Key";
@@ -140,7 +146,7 @@ public final class JmapRelay {
         long now = System.nanoTime();
         if (now - due >= 0 && tellAt.compareAndSet(due, now + IN_USE_EVERY.toNanos())) {
             for (Link node : nodes.get()) {
-                boolean _ = node.notice(new Opening(IN_USE, new TreeMap<>()), new byte[0]);
+                boolean _ = IN_USE.send(node, null);
             }
         }
     }

@@ -1,4 +1,4 @@
-/// JMAP (RFC 8620, 8621, 9404, 9425) on the store of a virtual server's owner. Takes and gives JSON; knows no HTTP.
+/// JMAP (RFC 8620, 8621, 9404, 9425) on the store of a virtual server's owner. Only the package `web` knows HTTP.
 ///
 /// **On disk**: each replica has an index of every personal account ([DiskKeys]), which [DiskUpdate] derives from the
 /// store. Searches and public folders use one in memory ([EmailIndex]). Identities, submissions, [IdCollisions] and the
@@ -15,5 +15,5 @@
 ///
 /// **To read first**: [Jmap] (the entry), [Request] and [Call] (the engine), [MailAccount] (what a method sees), and
 /// for changes [Journal]. This package is the engine and knows no method. Below it stand `protocol`, `mime` and
-/// `index`; above it `standard`, the packages of methods, and on top their list in `server`.
+/// `index`; above it `standard`, the packages of methods, their list in `server`, and on top `web`.
 package org.posthouse.jmap;

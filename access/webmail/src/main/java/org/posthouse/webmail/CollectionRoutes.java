@@ -1,8 +1,5 @@
 package org.posthouse.webmail;
 
-import org.posthouse.jmap.web.MailRouter;
-import org.posthouse.jmap.web.MailRoutes;
-import org.posthouse.jmap.web.MailVisit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -24,6 +21,9 @@ import org.posthouse.frontend.JmapRelay;
 import org.posthouse.frontend.UserShares;
 import org.posthouse.http.Problem;
 import org.posthouse.jmap.contacts.AddressBookIds;
+import org.posthouse.jmap.web.MailRouter;
+import org.posthouse.jmap.web.MailRoutes;
+import org.posthouse.jmap.web.MailVisit;
 import org.posthouse.mailstore.StoreException;
 
 /// A user's own calendars and address books as files. The page knows a calendar by the `name` in its path, and an

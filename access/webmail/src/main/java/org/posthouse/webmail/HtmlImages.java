@@ -1,6 +1,5 @@
 package org.posthouse.webmail;
 
-import org.posthouse.jmap.web.WebAddress;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -8,6 +7,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.posthouse.jmap.mime.EmbeddedParts;
+import org.posthouse.jmap.web.WebAddress;
 
 /// Decides where the images of one mail come from: the mail itself, this server's proxy, or nowhere.
 final class HtmlImages {

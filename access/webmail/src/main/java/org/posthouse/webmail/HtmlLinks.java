@@ -1,6 +1,5 @@
 package org.posthouse.webmail;
 
-import org.posthouse.jmap.web.WebAddress;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
@@ -9,6 +8,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.owasp.html.HtmlStreamEventReceiver;
+import org.posthouse.jmap.web.WebAddress;
 
 /// Stands behind the sanitizer. Each link opens in a new tab and has its address as its title. One whose text names
 /// another host is followed by the host that it leads to. Styles can hide any piece of that text, so it is read as a

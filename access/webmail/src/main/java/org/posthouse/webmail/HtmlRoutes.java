@@ -1,13 +1,13 @@
 package org.posthouse.webmail;
 
-import org.posthouse.jmap.web.MailRouter;
-import org.posthouse.jmap.web.MailRoutes;
-import org.posthouse.jmap.web.MailVisit;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.posthouse.http.Problem;
+import org.posthouse.jmap.web.MailRouter;
+import org.posthouse.jmap.web.MailRoutes;
+import org.posthouse.jmap.web.MailVisit;
 import org.posthouse.wire.LogText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,6 +1,5 @@
 package org.posthouse.webmail;
 
-import org.posthouse.jmap.web.PublicWeb;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -17,6 +16,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.posthouse.dns.MailDns;
 import org.posthouse.dns.OwnNetwork;
+import org.posthouse.jmap.web.PublicWeb;
 import org.posthouse.wire.HttpConnection;
 import org.posthouse.wire.SocketDeadline;
 

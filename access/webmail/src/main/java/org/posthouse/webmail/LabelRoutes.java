@@ -1,8 +1,5 @@
 package org.posthouse.webmail;
 
-import org.posthouse.jmap.web.MailRouter;
-import org.posthouse.jmap.web.MailRoutes;
-import org.posthouse.jmap.web.MailVisit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -15,6 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.posthouse.http.JsonBody;
 import org.posthouse.http.Problem;
+import org.posthouse.jmap.web.MailRouter;
+import org.posthouse.jmap.web.MailRoutes;
+import org.posthouse.jmap.web.MailVisit;
 import org.posthouse.mail.Octets;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Annotation;

@@ -1,8 +1,5 @@
 package org.posthouse.webmail;
 
-import org.posthouse.jmap.web.MailRouter;
-import org.posthouse.jmap.web.MailRoutes;
-import org.posthouse.jmap.web.MailVisit;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -16,6 +13,9 @@ import org.posthouse.http.Problem;
 import org.posthouse.jmap.BlobReader;
 import org.posthouse.jmap.mime.MimeMessage;
 import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.jmap.web.MailRouter;
+import org.posthouse.jmap.web.MailRoutes;
+import org.posthouse.jmap.web.MailVisit;
 import org.posthouse.mail.Headers;
 import org.posthouse.webmail.ShownMessage.Part;
 import org.posthouse.wire.Computing;

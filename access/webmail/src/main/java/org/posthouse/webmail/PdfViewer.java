@@ -1,6 +1,5 @@
 package org.posthouse.webmail;
 
-import org.posthouse.jmap.web.DownloadRoute;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.helidon.webserver.http.HttpRules;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.posthouse.http.Problem;
+import org.posthouse.jmap.web.DownloadRoute;
 import org.posthouse.webmail.WebmailPages.Content;
 
 /// Serves the frame in which pdf.js shows an attachment. The frame has no origin, and so no access to the page, its

@@ -1,8 +1,5 @@
 package org.posthouse.webmail;
 
-import org.posthouse.jmap.web.MailRouter;
-import org.posthouse.jmap.web.MailRoutes;
-import org.posthouse.jmap.web.MailVisit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -27,6 +24,9 @@ import org.posthouse.http.WebmailSignIn;
 import org.posthouse.jmap.MailAccount;
 import org.posthouse.jmap.protocol.Ids;
 import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.web.MailRouter;
+import org.posthouse.jmap.web.MailRoutes;
+import org.posthouse.jmap.web.MailVisit;
 import org.posthouse.sieve.SieveLimits;
 
 /// The page's routes for rules and sender lists. A request states the wanted result, so it is safe to repeat.

@@ -1,9 +1,5 @@
 package org.posthouse.webmail;
 
-import org.posthouse.jmap.web.MailRouter;
-import org.posthouse.jmap.web.MailRoutes;
-import org.posthouse.jmap.web.MailVisit;
-import org.posthouse.jmap.web.PublicWeb;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -15,6 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.posthouse.http.Problem;
+import org.posthouse.jmap.web.MailRouter;
+import org.posthouse.jmap.web.MailRoutes;
+import org.posthouse.jmap.web.MailVisit;
+import org.posthouse.jmap.web.PublicWeb;
 import org.posthouse.mail.Headers;
 import org.posthouse.mailauth.SignedFields;
 import org.posthouse.wire.LogText;

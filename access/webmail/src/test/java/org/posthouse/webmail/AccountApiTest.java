@@ -1,6 +1,5 @@
 package org.posthouse.webmail;
 
-import org.posthouse.jmap.web.FixtureCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.posthouse.jmap.web.WebClient.json;
 
@@ -36,6 +35,7 @@ import org.posthouse.http.OpenIdClient;
 import org.posthouse.http.OwnOperations;
 import org.posthouse.http.Sealing;
 import org.posthouse.http.Totp;
+import org.posthouse.jmap.web.FixtureCluster;
 import org.posthouse.testkit.Wait;
 import org.posthouse.wire.Listener;
 

@@ -1,6 +1,5 @@
 package org.posthouse.webmail;
 
-import org.posthouse.jmap.web.FixtureCluster;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
@@ -9,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.posthouse.jmap.web.FixtureCluster;
 import org.posthouse.testkit.DavClient;
 import org.posthouse.testkit.DavTexts;
 

@@ -1,12 +1,9 @@
 package org.posthouse.webmail;
 
-import org.posthouse.jmap.web.FixtureCluster;
-import org.posthouse.jmap.web.WebClient;
-import org.posthouse.jmap.web.WebFixture;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.posthouse.jmap.web.WebClient.WEB;
+import static org.posthouse.webmail.WebmailFixture.WEB;
 
 import java.io.IOException;
 import java.net.http.HttpRequest;
@@ -16,12 +13,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.posthouse.cluster.change.Command;
+import org.posthouse.jmap.web.FixtureCluster;
+import org.posthouse.jmap.web.WebClient;
+import org.posthouse.jmap.web.WebFixture;
 import org.posthouse.testkit.DavClient;
 
 class CollectionRoutesTest {
     private static final String INTO = "/jmap/calendar-file?name=default";
 
-    private final WebClient client = WebClient.create();
+    private final WebClient client = WebClient.of(WEB);
     private final String calendar = "/dav/calendars/" + client.user() + "/default/";
 
     private static byte[] events(int count, String more) {
@@ -51,7 +51,7 @@ class CollectionRoutesTest {
 
     @Test
     void aMeetingArrivesWithoutInvitationsAndCanBeDownloaded() throws IOException {
-        WebClient guest = WebClient.create();
+        WebClient guest = WebClient.of(WEB);
         String people = "ORGANIZER:mailto:" + client.user() + "\nATTENDEE:mailto:" + guest.user() + "\nSUMMARY:Café\n";
         post(client, INTO, new String(events(1, people), UTF_8).getBytes(UTF_16), 200);
         var file = client.dav("GET", calendar, "");

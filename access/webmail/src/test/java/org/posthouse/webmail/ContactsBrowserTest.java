@@ -1,10 +1,9 @@
 package org.posthouse.webmail;
 
-import org.posthouse.jmap.web.ContactsHttpTest;
-import org.posthouse.jmap.web.WebClient;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.posthouse.webmail.MailTab.FIXTURE;
+import static org.posthouse.webmail.WebmailFixture.WEB;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -15,6 +14,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.posthouse.jmap.web.ContactsHttpTest;
+import org.posthouse.jmap.web.WebClient;
 
 class ContactsBrowserTest {
     private static final String PIXEL =
@@ -28,7 +29,7 @@ class ContactsBrowserTest {
             "BDAY:--0415",
             "X-Unknown:kept");
 
-    private final WebClient client = WebClient.create();
+    private final WebClient client = WebClient.of(WEB);
     private final String cards = "/dav/addressbooks/" + client.user() + "/default/";
     private MailTab tab;
 

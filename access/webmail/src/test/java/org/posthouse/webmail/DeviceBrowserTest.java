@@ -1,7 +1,5 @@
 package org.posthouse.webmail;
 
-import org.posthouse.jmap.web.OwnWeb;
-import org.posthouse.jmap.web.WebClient;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.posthouse.webmail.MailTab.FIXTURE;
@@ -20,6 +18,8 @@ import org.assertj.core.api.Assertions;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.jmap.web.OwnWeb;
+import org.posthouse.jmap.web.WebClient;
 
 /// Installing, `mailto:` links and notifications.
 class DeviceBrowserTest {

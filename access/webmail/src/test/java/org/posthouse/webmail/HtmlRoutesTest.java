@@ -1,10 +1,8 @@
 package org.posthouse.webmail;
 
-import org.posthouse.jmap.web.OwnWeb;
-import org.posthouse.jmap.web.WebClient;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.posthouse.jmap.web.WebClient.WEB;
+import static org.posthouse.webmail.WebmailFixture.WEB;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -12,12 +10,14 @@ import java.util.Base64;
 import java.util.List;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Test;
+import org.posthouse.jmap.web.OwnWeb;
+import org.posthouse.jmap.web.WebClient;
 import org.posthouse.testkit.HtmlMail;
 
 class HtmlRoutesTest {
     private static final byte[] PNG = Base64.getDecoder().decode(HtmlMail.PNG);
 
-    private final WebClient ann = WebClient.create();
+    private final WebClient ann = WebClient.of(WEB);
 
     /// @return the address of its document
     private String add(String html) {
@@ -44,7 +44,7 @@ class HtmlRoutesTest {
         assertThat(document.headers().allValues("Referrer-Policy")).containsExactly("no-referrer");
         assertThat(ann.get(source(document)).body()).isEqualTo(PNG);
 
-        WebClient bob = WebClient.create();
+        WebClient bob = WebClient.of(WEB);
         assertThat(ann.only().get(path).statusCode()).isEqualTo(401);
         assertThat(ann.get(path + "0").statusCode()).isEqualTo(404);
         assertThat(bob.get(path).statusCode()).isEqualTo(404);
@@ -60,9 +60,9 @@ class HtmlRoutesTest {
             String image = source(ann.get(path + "?images=1"));
             assertThat(ann.get(image).statusCode()).as("not on the public web").isEqualTo(502);
 
-            FixtureImages.SERVERS.add(far.address());
+            WebmailFixture.SERVERS.add(far.address());
             assertThat(ann.only().get(image).statusCode()).isEqualTo(401);
-            assertThat(WebClient.create().get(image).statusCode()).isEqualTo(403);
+            assertThat(WebClient.of(WEB).get(image).statusCode()).isEqualTo(403);
             assertThat(ann.get(ImageAddresses.PATH).statusCode()).isEqualTo(403);
             assertThat(far.requests).isEmpty();
 
@@ -80,7 +80,7 @@ class HtmlRoutesTest {
             assertThat(fetched.body()).isEqualTo(PNG);
             assertThat(fetched.headers().allValues("Content-Type")).containsExactly("image/png");
         } finally {
-            FixtureImages.SERVERS.clear();
+            WebmailFixture.SERVERS.clear();
             WEB.outsideImages = true;
         }
     }

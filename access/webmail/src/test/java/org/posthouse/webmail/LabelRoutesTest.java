@@ -1,11 +1,9 @@
 package org.posthouse.webmail;
 
-import org.posthouse.jmap.web.WebClient;
-import org.posthouse.jmap.web.WebFixture;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.posthouse.jmap.web.WebClient.WEB;
 import static org.posthouse.jmap.web.WebClient.json;
+import static org.posthouse.webmail.WebmailFixture.WEB;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.http.HttpRequest;
@@ -13,13 +11,15 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.posthouse.jmap.web.WebClient;
+import org.posthouse.jmap.web.WebFixture;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Annotation;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.testkit.Wait;
 
 class LabelRoutesTest {
-    private final WebClient ann = WebClient.create();
+    private final WebClient ann = WebClient.of(WEB);
 
     @Test
     void whatIsNotALabelIsRefused() {
@@ -38,7 +38,7 @@ class LabelRoutesTest {
     void aNameSurvivesItsOwnerAndIsOnlyItsUsers() {
         post(ann.doomed(WebFixture.Loss.DIES, 20), "{'keyword':'trip','name':'Zürich'}", 200);
         assertThat(json(ann.get("/jmap/labels")).path("trip").asText()).isEqualTo("Zürich");
-        assertThat(json(WebClient.create().get("/jmap/labels"))).isEmpty();
+        assertThat(json(WebClient.of(WEB).get("/jmap/labels"))).isEmpty();
         assertThat(post(ann, "{'keyword':'trip','name':null}", 200)).isEmpty();
     }
 

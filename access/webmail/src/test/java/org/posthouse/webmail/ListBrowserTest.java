@@ -1,9 +1,9 @@
 package org.posthouse.webmail;
 
-import org.posthouse.jmap.web.WebClient;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.posthouse.webmail.MailTab.FIXTURE;
+import static org.posthouse.webmail.WebmailFixture.WEB;
 
 import com.microsoft.playwright.Locator;
 import java.io.IOException;
@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
+import org.posthouse.jmap.web.WebClient;
 import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
@@ -21,7 +22,7 @@ import org.posthouse.testkit.Wait;
 class ListBrowserTest {
     private static final long MARCH_2025 = 1_740_830_400L;
 
-    private final WebClient ann = WebClient.create();
+    private final WebClient ann = WebClient.of(WEB);
     private int minutes;
 
     @Test

@@ -1,6 +1,5 @@
 package org.posthouse.webmail;
 
-import org.posthouse.jmap.web.WebFixture;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -22,13 +21,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.posthouse.jmap.web.WebFixture;
 import org.posthouse.testkit.Installed;
 import org.posthouse.testkit.Wait;
 
 /// A signed-in tab of webmail on the shared [WebFixture]. All tests share one Chromium, which reaches only this
 /// machine. Closing the tab fails the test if a script failed or broke the content policy.
 final class MailTab implements AutoCloseable {
-    static final WebFixture FIXTURE = WebFixture.shared();
+    static final WebFixture FIXTURE = WebmailFixture.WEB;
     private static final String PICTURES = System.getProperty("posthouse.pictures");
     private static final long PATIENCE_MILLIS = Long.getLong("posthouse.browser.millis", Wait.PATIENCE.toMillis());
     private static final int DESK_WIDTH = 1280;

@@ -1,6 +1,5 @@
 package org.posthouse.webmail;
 
-import org.posthouse.jmap.web.FixtureCluster;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.posthouse.webmail.MailTab.FIXTURE;
 
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.posthouse.cluster.change.AddressingCommand;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.directory.SendRight;
+import org.posthouse.jmap.web.FixtureCluster;
 import org.posthouse.scheduling.BookingPolicy;
 import org.posthouse.testkit.DavTexts;
 

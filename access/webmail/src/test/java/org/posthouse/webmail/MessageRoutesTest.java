@@ -1,10 +1,8 @@
 package org.posthouse.webmail;
 
-import org.posthouse.jmap.web.OwnWeb;
-import org.posthouse.jmap.web.WebClient;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.posthouse.jmap.web.WebClient.WEB;
+import static org.posthouse.webmail.WebmailFixture.WEB;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
@@ -26,6 +24,8 @@ import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.jmap.mime.MimeMessage;
+import org.posthouse.jmap.web.OwnWeb;
+import org.posthouse.jmap.web.WebClient;
 import org.posthouse.testkit.HtmlMail;
 import org.posthouse.testkit.SampleMessages;
 
@@ -33,7 +33,7 @@ class MessageRoutesTest {
     private static final byte[] PNG = Base64.getDecoder().decode(HtmlMail.PNG);
     private static final byte[] NAME = "a.bin".getBytes(UTF_8);
 
-    private final WebClient ann = WebClient.create();
+    private final WebClient ann = WebClient.of(WEB);
     private final String account = ann.account();
     private final Set<String> known = new HashSet<>();
 
@@ -75,7 +75,7 @@ class MessageRoutesTest {
     @Test
     void nobodyElseReadsAMessage() {
         String id = sample("invitation");
-        WebClient bob = WebClient.create();
+        WebClient bob = WebClient.of(WEB);
         for (String route : List.of("view", "quote", "invitation-reply")) {
             String path = "/jmap/" + route + "/" + account + "/" + id + "?answer=accepted&address=a@example.org";
             assertThat(ann.get(path).statusCode()).isEqualTo(200);
@@ -300,9 +300,9 @@ class MessageRoutesTest {
             String good = results + received + signature + fields;
             String id = add(good);
             assertThat(get("view", id).at("/unsubscribe/mailto").asText()).isEqualTo("mailto:out@shop.example");
-            FixtureImages.AUTHORITIES.addAll(list.authority);
+            WebmailFixture.AUTHORITIES.addAll(list.authority);
             assertThat(unsubscribe(id)).as("not on the public web").isEqualTo(424);
-            FixtureImages.SERVERS.add(list.address());
+            WebmailFixture.SERVERS.add(list.address());
 
             for (String bad : List.of(
                     received + results + signature + fields,
@@ -329,8 +329,8 @@ class MessageRoutesTest {
             assertThat(unsubscribe(add(good.replace("/out>", "/moved>")))).isEqualTo(424);
             assertThat(posted).as("a redirect is not followed").hasSize(2);
         } finally {
-            FixtureImages.SERVERS.clear();
-            FixtureImages.AUTHORITIES.clear();
+            WebmailFixture.SERVERS.clear();
+            WebmailFixture.AUTHORITIES.clear();
             WEB.outsideImages = true;
         }
     }

@@ -1,6 +1,5 @@
 package org.posthouse.webmail;
 
-import org.posthouse.jmap.web.OwnWeb;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -22,6 +21,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.cluster.directory.OidcProvider;
+import org.posthouse.jmap.web.OwnWeb;
 import org.posthouse.testkit.RsaKey;
 
 /// An OpenID provider on the loopback address. It redeems a code once, and only for its client, with the same

@@ -1,11 +1,10 @@
 package org.posthouse.webmail;
 
-import org.posthouse.jmap.web.OwnWeb;
-import org.posthouse.jmap.web.WebClient;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.posthouse.webmail.WebmailFixture.WEB;
 
 import com.microsoft.playwright.FrameLocator;
 import com.microsoft.playwright.Locator;
@@ -23,12 +22,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.jmap.web.OwnWeb;
+import org.posthouse.jmap.web.WebClient;
 import org.posthouse.testkit.SampleMessages;
 
 /// The sample messages as a reader sees them. The tests share a tab, and each opens its own messages.
 class ReadingBrowserTest {
     private static final String ANN = MailTab.FIXTURE.user();
-    private static final WebClient ORGANIZER = WebClient.create();
+    private static final WebClient ORGANIZER = WebClient.of(WEB);
     private static MailTab tab;
 
     @BeforeAll
@@ -277,16 +278,16 @@ class ReadingBrowserTest {
             other.button("Unsubscribe by mail").click();
             assertThat(other.page.locator(".composer")).containsText("out@shop.example");
 
-            FixtureImages.SERVERS.add(list.address());
-            FixtureImages.AUTHORITIES.addAll(list.authority);
+            WebmailFixture.SERVERS.add(list.address());
+            WebmailFixture.AUTHORITIES.addAll(list.authority);
             read("Offers");
             tab.button("Unsubscribe").click();
             tab.withText("dialog button", "Unsubscribe").click();
             assertThat(find(".mailing-list")).hasText("You have unsubscribed from this list.");
             assertEquals(1, list.requests.size());
         } finally {
-            FixtureImages.SERVERS.clear();
-            FixtureImages.AUTHORITIES.clear();
+            WebmailFixture.SERVERS.clear();
+            WebmailFixture.AUTHORITIES.clear();
         }
     }
 

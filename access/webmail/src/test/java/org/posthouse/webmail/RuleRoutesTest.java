@@ -1,11 +1,9 @@
 package org.posthouse.webmail;
 
-import org.posthouse.jmap.web.WebClient;
-import org.posthouse.jmap.web.WebFixture;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.posthouse.jmap.web.WebClient.WEB;
 import static org.posthouse.jmap.web.WebClient.json;
+import static org.posthouse.webmail.WebmailFixture.WEB;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -14,13 +12,15 @@ import java.util.Collections;
 import org.junit.jupiter.api.Test;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.delivery.rules.SieveScripts;
+import org.posthouse.jmap.web.WebClient;
+import org.posthouse.jmap.web.WebFixture;
 
 /// JSON is written with `'` for `"`.
 class RuleRoutesTest {
     private static final String FLAG = "{'conditions':[{'field':'subject','test':'is','value':'a'}],'flag':true}";
     private static final String FORWARD = "{'conditions':[],'forward':'bob@example.org'}";
 
-    private final WebClient ann = WebClient.create();
+    private final WebClient ann = WebClient.of(WEB);
 
     @Test
     void aSaveSurvivesItsOwnerAndAStaleOneIsRefused() {
@@ -82,7 +82,7 @@ class RuleRoutesTest {
         assertThat(post(ann.doomed(WebFixture.Loss.DIES, 20), "rules/match", request, 200)
                         .path("matches"))
                 .containsExactly(ids.get(0));
-        assertThat(post(WebClient.create(), "rules/match", request, 200).path("matches"))
+        assertThat(post(WebClient.of(WEB), "rules/match", request, 200).path("matches"))
                 .isEmpty();
     }
 
@@ -107,14 +107,14 @@ class RuleRoutesTest {
 
     @Test
     void nothingIsStoredBeforeTheUpgradeIsFinished() {
-        WEB.featureLevel = ClusterImage.RULES_LEVEL - 1;
+        WebmailFixture.featureLevel = ClusterImage.RULES_LEVEL - 1;
         try {
             assertThat(save(ann, FLAG, "", 400).toString()).contains("upgrade --finish");
             assertThat(post(ann, "senders", "{'sender':'example.net','action':'block'}", 400)
                             .toString())
                     .contains("upgrade --finish");
         } finally {
-            WEB.featureLevel = ClusterImage.FEATURE_LEVEL;
+            WebmailFixture.featureLevel = ClusterImage.FEATURE_LEVEL;
         }
     }
 

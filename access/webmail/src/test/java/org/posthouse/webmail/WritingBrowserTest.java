@@ -1,10 +1,10 @@
 package org.posthouse.webmail;
 
-import org.posthouse.jmap.web.WebClient;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.posthouse.webmail.MailTab.FIXTURE;
+import static org.posthouse.webmail.WebmailFixture.WEB;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Locator;
@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.posthouse.cluster.change.AddressingCommand;
 import org.posthouse.cluster.change.Command;
+import org.posthouse.jmap.web.WebClient;
 import org.posthouse.testkit.SampleMessages;
 import org.posthouse.testkit.Wait;
 
@@ -36,8 +37,8 @@ class WritingBrowserTest {
               element.dispatchEvent(new ClipboardEvent('paste', {clipboardData, bubbles: true, cancelable: true}));
             }""";
 
-    private static final WebClient ANN = WebClient.create();
-    private static final WebClient BOB = WebClient.create();
+    private static final WebClient ANN = WebClient.of(WEB);
+    private static final WebClient BOB = WebClient.of(WEB);
     private static final String ALIAS = "desk-" + ANN.user();
     private static MailTab tab;
 

@@ -1,9 +1,10 @@
 package org.posthouse.app;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.posthouse.admin.Access;
 import org.posthouse.admin.AccessGuard;
 import org.posthouse.admin.Api;
@@ -18,7 +19,9 @@ import org.posthouse.cluster.Node;
 import org.posthouse.console.AccessPages;
 import org.posthouse.console.Console;
 import org.posthouse.console.SessionCookie;
+import org.posthouse.dav.CalendarLinkRoute;
 import org.posthouse.dns.DnsClient;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.frontend.HttpRelay;
 import org.posthouse.http.HttpServer;
 import org.posthouse.link.Link;
@@ -31,17 +34,7 @@ import org.posthouse.scheduling.share.CalendarLinks;
 import org.posthouse.services.ServingNode;
 import org.posthouse.services.flow.NameServers;
 import org.posthouse.services.machine.ClusterFolder;
-import org.posthouse.jmap.web.WebType;
-import org.posthouse.webmail.AccountApi;
-import org.posthouse.webmail.CollectionRoutes;
-import org.posthouse.webmail.HtmlRoutes;
-import org.posthouse.webmail.ImageFetcher;
-import org.posthouse.jmap.web.JmapService;
-import org.posthouse.jmap.web.MailRoutes;
-import org.posthouse.webmail.RuleRoutes;
-import org.posthouse.jmap.web.WebPush;
-import org.posthouse.webmail.WebmailPages;
-import org.posthouse.dav.CalendarLinkRoute;
+import org.posthouse.webmail.Webmail;
 import org.posthouse.wire.TrustedClock;
 
 /// Wires a node to `admin` and `webmail`: answers the requests that an [HttpRelay] brings. The server is built at
@@ -53,10 +46,11 @@ final class NodeHttp implements LinkService {
     private final Monitoring monitoring;
     private final Tasks tasks;
     private final Access access;
-    private CalendarLinks calendarLinks; // once it is registered
+    private final CalendarLinks calendarLinks;
     private HttpServer server;
 
-    NodeHttp(ServingNode node, Access access, Monitoring monitoring) {
+    NodeHttp(ServingNode node, Access access, Monitoring monitoring, CalendarLinks calendarLinks) {
+        this.calendarLinks = calendarLinks;
         this.node = node;
         this.access = access;
         this.monitoring = monitoring;
@@ -67,31 +61,23 @@ final class NodeHttp implements LinkService {
                 node.workplace().dir().resolveSibling("tasks.json"));
     }
 
-    void register(LinkServices services, WebType web) throws IOException {
+    void register(LinkServices services) throws IOException {
         ClusterFolder.delete(node.workplace().dir()); // uploads that a crash has left
-        calendarLinks = web.calendarLinks();
         services.register(Tasks.KIND, LinkServices::nodes, tasks);
         services.register(HttpRelay.KIND, LinkServices::everyone, this);
-        web.pushThrough(new WebPush(node::image, access.web(), new DnsClient(this::nameServers, QUERY_MAX)));
-        new JmapService(web, access.web().webmail(), this::mailRoutes).register(services);
     }
 
-    private List<MailRoutes> mailRoutes() {
-        return List.of(
-                new HtmlRoutes(access.web()::signingKey, new ImageFetcher(new DnsClient(this::nameServers, QUERY_MAX))),
-                new CollectionRoutes(node::image, TrustedClock.system().stamps()),
-                new RuleRoutes(
-                        access.web().webmail(),
-                        () -> node.image().featureLevel(),
-                        TrustedClock.system().stamps()));
-    }
-
-    private List<InetSocketAddress> nameServers() {
-        try {
-            return NameServers.of(node.image(), node.trial());
-        } catch (IOException _) {
-            return List.of(); // of a sample cluster whose file cannot be read: nobody is asked
-        }
+    /// Returns the resolver with which webmail and push find other sites.
+    static DnsClient dns(LocalNode node, Optional<Path> trial) {
+        return new DnsClient(
+                () -> {
+                    try {
+                        return NameServers.of(node.image(), trial);
+                    } catch (IOException _) {
+                        return List.of(); // Nobody is asked in a sample cluster whose file cannot be read.
+                    }
+                },
+                QUERY_MAX);
     }
 
     @Override
@@ -112,8 +98,7 @@ final class NodeHttp implements LinkService {
             server = new HttpServer(List.of(
                     new ClientSetup(address -> ClientSettings.of(node.image(), node.status(), address)),
                     new Api(operations, guard, monitoring::metrics, NodeAgent.RELEASE),
-                    new AccountApi(access.web(), operations),
-                    new WebmailPages(),
+                    Webmail.pages(access.web(), operations),
                     new CalendarLinkRoute(calendarLinks),
                     new AccessPages(node, operations, access),
                     new Console(node, operations, monitoring, new SessionCookie(access)::caller)));

@@ -52,17 +52,21 @@ import org.posthouse.directory.PasswordService;
 import org.posthouse.directory.PasswordVerifier;
 import org.posthouse.directory.Redirects;
 import org.posthouse.directory.UsageService;
+import org.posthouse.dns.MailDns;
 import org.posthouse.feature.Feature;
 import org.posthouse.feature.Features;
 import org.posthouse.feature.LocalNode;
 import org.posthouse.feature.ServiceContext;
 import org.posthouse.feature.secrets.Secrets;
+import org.posthouse.http.WebAccess;
 import org.posthouse.imap.Capabilities;
 import org.posthouse.imap.ImapAccess;
 import org.posthouse.imap.ImapLimits;
 import org.posthouse.imap.ImapSettings;
 import org.posthouse.imap.ImapType;
 import org.posthouse.imap.Sharing;
+import org.posthouse.jmap.web.WebSending;
+import org.posthouse.jmap.web.WebType;
 import org.posthouse.link.ClockKeeper;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkServices;
@@ -85,7 +89,6 @@ import org.posthouse.quarantine.learning.SpamLearning;
 import org.posthouse.resources.GenericService;
 import org.posthouse.resources.IpAddress;
 import org.posthouse.resources.SystemAttendant;
-import org.posthouse.scheduling.CalendarScheduler;
 import org.posthouse.scheduling.IncomingInvitations;
 import org.posthouse.services.AgentCluster;
 import org.posthouse.services.AuditService;
@@ -107,13 +110,10 @@ import org.posthouse.services.health.Readings;
 import org.posthouse.services.machine.NodeSetup;
 import org.posthouse.services.machine.SameMachine;
 import org.posthouse.services.machine.SystemdNotify;
-import org.posthouse.scheduling.CalendarCluster;
 import org.posthouse.services.protocol.NewsType;
 import org.posthouse.services.protocol.NodeFeeds;
 import org.posthouse.services.protocol.TransportType;
 import org.posthouse.services.protocol.WarmUp;
-import org.posthouse.jmap.web.WebSending;
-import org.posthouse.jmap.web.WebType;
 import org.posthouse.services.store.NodeBackups;
 import org.posthouse.session.ClientAccess;
 import org.posthouse.session.CurrentOffer;
@@ -133,6 +133,7 @@ import org.posthouse.transport.Egress;
 import org.posthouse.transport.HostPermits;
 import org.posthouse.transport.Probe;
 import org.posthouse.transport.Ways;
+import org.posthouse.webmail.Webmail;
 import org.posthouse.wire.TlsIdentity;
 import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
@@ -287,7 +288,9 @@ public final class NodeProcess {
         PeerIdentity identity = PeerIdentity.load(tls);
         NodeFeeds feeds = new NodeFeeds(this::image, secrets, way, egress.dialer(), scanners);
         features.add(new NewsType(node, clients, book, stores, feeds));
-        WebType web = web(clients);
+        Audit audit = AuditService.log(node);
+        NodeAccess signIns = new NodeAccess(node, audit, directory, secrets, access);
+        WebType web = web(clients, signIns.access().web());
         services(directory, guard, transport);
         services.register(DkimKeys.KIND, LinkServices::nodesAndOperators, keys);
         incoming.register(services);
@@ -295,9 +298,9 @@ public final class NodeProcess {
         more.apply(node).forEach(features::add);
         features.add(new ComplianceFeature(node, imap::texts));
         features.offerCalls(services);
-        NodeAgent started = NodeAgent.start(settings(identity, services), types(web, transport));
+        NodeAgent started = NodeAgent.start(settings(identity, services), types(transport));
         agent.complete(started);
-        Audit audit = AuditService.start(own, started, services);
+        AuditService.start(audit, started, services);
         started.beforeLeaving(transport::beforeMove);
         startOperatorServices(services, started);
         new NodeBackups(node, started, secrets, keys).start(services, own);
@@ -309,19 +312,19 @@ public final class NodeProcess {
         var direct = new DirectMail(
                 () -> image().directory(), directory.redirects(), ways(), way, alerting, signing::of, node.clock());
         monitor(services, checks, feeds, new AlertChannels(started, secrets, direct));
-        serveHttp(services, identity, web, new NodeAccess(node, started, audit, directory, secrets, access));
+        serveHttp(services, identity, web, signIns);
         features.start();
         keys.learnFrom(() -> started.links().standing());
         Renewal _ = Renewal.start(identity, setup.authority(), started.links()::standing);
         return started;
     }
 
-    private WebType web(ClientAccess clients) {
-        WebSending sending = new WebSending(smtp, ways(), this::image);
-        CalendarScheduler scheduler = CalendarCluster.scheduler(stores, this::image, sending);
-        features.add(new IncomingInvitations(scheduler.filer()));
-        WebType web = new WebType(setup, clients, imap, sending, this::quota, this::image, stores, scheduler);
-        web.serveOtherServers();
+    private WebType web(ClientAccess clients, WebAccess browsers) {
+        WebSending sending = new WebSending(node, smtp, ways()::owner);
+        MailDns dns = NodeHttp.dns(node, setup.trial());
+        WebType web = features.add(new WebType(
+                node, clients, imap, sending, stores, browsers, dns, () -> Webmail.ownerRoutes(node, browsers, dns)));
+        features.add(new IncomingInvitations(web.scheduler().filer()));
         return web;
     }
 
@@ -368,9 +371,10 @@ public final class NodeProcess {
     private void serveHttp(LinkServices services, PeerIdentity identity, WebType web, NodeAccess access)
             throws IOException {
         ServingNode node = new ServingNode(setup, agent.join(), identity, monitoring::status);
-        Access started = access.start(services);
+        Access started = access.access();
+        access.start(services);
         started.web().onSignIn(users::signedIn);
-        new NodeHttp(node, started, monitoring.monitor()).register(services, web);
+        new NodeHttp(node, started, monitoring.monitor(), web.scheduler().links()).register(services);
     }
 
     private void monitor(LinkServices services, IncomingChecks checks, NodeFeeds feeds, AlertChannels channels) {
@@ -380,10 +384,9 @@ public final class NodeProcess {
         monitoring.register(services);
     }
 
-    private List<ResourceType<ServiceContext>> types(WebType web, TransportType transport) {
+    private List<ResourceType<ServiceContext>> types(TransportType transport) {
         Path own = setup.folder();
         List<ResourceType<ServiceContext>> types = new ArrayList<>(List.of(
-                web,
                 transport,
                 new SystemAttendant(),
                 new GenericService(own.resolve("log"), own.resolve("run")),

@@ -1,28 +1,25 @@
 package org.posthouse.scheduling;
 
-import org.posthouse.jmap.web.WebSending;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.WebResource;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.index.ByteWriter;
 import org.posthouse.sharing.ClusterStores;
 import org.posthouse.sharing.Patience;
-import org.posthouse.jmap.web.OutgoingInvitations;
-import org.posthouse.wire.TrustedClock;
 
 /// The cluster as a node's scheduling sees it.
-public record CalendarCluster(ClusterStores stores, Supplier<ClusterImage> image) implements ServerCalls.Transport {
+public record CalendarCluster(LocalNode node, ClusterStores stores) implements ServerCalls.Transport {
     private static final String TOPIC = "calendars";
 
-    /// One that also answers other nodes.
-    public static CalendarScheduler scheduler(ClusterStores stores, Supplier<ClusterImage> image, WebSending sending) {
+    /// Returns a node's scheduler, which also answers other nodes.
+    public static CalendarScheduler scheduler(LocalNode node, ClusterStores stores, InvitationMailer mailer) {
         var scheduler = new CalendarScheduler(
-                () -> People.of(image.get()),
-                new CalendarCluster(stores, image),
-                new OutgoingInvitations(server -> sending.of(server).submitter().get()),
-                TrustedClock.system().stamps());
+                () -> People.of(node.image()),
+                new CalendarCluster(node, stores),
+                mailer,
+                node.clock().stamps());
         stores.register(
                 TOPIC,
                 server -> (store, in, out) ->
@@ -47,7 +44,7 @@ public record CalendarCluster(ClusterStores stores, Supplier<ClusterImage> image
 
     @Override
     public boolean hasCalendars(String server) {
-        return Optional.ofNullable(image.get().virtualServers().get(server))
+        return Optional.ofNullable(node.image().virtualServers().get(server))
                 .filter(WebResource::of)
                 .isPresent();
     }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,12 +18,12 @@ import org.posthouse.agent.OperatorSubmissions;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Reply;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.LinkServices;
 import org.posthouse.link.LinkStream;
 import org.posthouse.link.Opening;
-import org.posthouse.wire.TrustedClock;
 
 /// The audit log for the command line. A node records each change of the image itself, whatever the operator's program
 /// says; who it is and from where comes from the link.
@@ -42,18 +41,21 @@ public record AuditService(Audit audit) implements LinkService, OperatorSubmissi
     private static final Duration DEADLINE = Duration.ofMinutes(1);
     private static final int QUERY_BYTES_MAX = 64 << 10;
 
-    /// Begins to keep the log of a node, in `audit/` of its folder.
-    public static Audit start(Path folder, NodeAgent agent, LinkServices services) {
-        var audit = new Audit(
-                folder.resolve("audit"),
+    /// Returns the log of a node, in `audit/` of its folder.
+    public static Audit log(LocalNode node) {
+        return new Audit(
+                node.folder().resolve("audit"),
                 Audit.SHELF_BYTES_MAX,
-                () -> agent.links().standing(),
-                TrustedClock.system().stamps());
+                node::peers,
+                node.clock().stamps());
+    }
+
+    /// Begins to record operators' commands.
+    public static void start(Audit audit, NodeAgent agent, LinkServices services) {
         var service = new AuditService(audit);
         agent.surround(service);
         audit.register(services);
         services.registerVital(KIND, LinkServices::nodesAndOperators, service);
-        return audit;
     }
 
     public static AuditQuery.Found find(Link node, AuditQuery query) throws IOException {

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import org.posthouse.admin.Access;
 import org.posthouse.admin.Audit;
-import org.posthouse.agent.NodeAgent;
 import org.posthouse.directory.Directory;
 import org.posthouse.feature.LocalNode;
 import org.posthouse.feature.secrets.Keyring;
@@ -30,14 +29,13 @@ public final class NodeAccess implements Sealing, LinkService {
     private static final Logger LOG = LoggerFactory.getLogger(NodeAccess.class);
     private static final Duration UPKEEP_EVERY = Duration.ofMinutes(1);
 
-    private final NodeAgent agent;
+    private final LocalNode node;
     private final Secrets secrets;
     private final Access access;
 
     /// @param directory without app passwords
-    public NodeAccess(
-            LocalNode node, NodeAgent agent, Audit audit, Directory directory, Secrets secrets, AccessFile limits) {
-        this.agent = agent;
+    public NodeAccess(LocalNode node, Audit audit, Directory directory, Secrets secrets, AccessFile limits) {
+        this.node = node;
         this.secrets = secrets;
         this.access = new Access(
                 node,
@@ -49,19 +47,22 @@ public final class NodeAccess implements Sealing, LinkService {
                 System::nanoTime);
     }
 
-    /// Its upkeep ends with the agent.
-    public Access start(LinkServices services) {
+    public Access access() {
+        return access;
+    }
+
+    /// Offers the calls, and starts the upkeep, which ends with the node.
+    public void start(LinkServices services) {
         access.web().register(services);
         services.register(LINK, LinkServices::operators, this);
         Thread.ofPlatform().daemon().name("access-upkeep").start(() -> {
             LockSupport.parkNanos(UPKEEP_EVERY.toNanos());
-            while (!agent.closed()) {
+            while (!node.stopped()) {
                 attempt(() -> access.audit().maintain());
-                attempt(() -> access.sweep(agent.coordinates()));
+                attempt(() -> access.sweep(node.coordinates()));
                 LockSupport.parkNanos(UPKEEP_EVERY.toNanos());
             }
         });
-        return access;
     }
 
     private static void attempt(Repeating.Job job) {

@@ -18,26 +18,26 @@ import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.StoreException;
 
 /// Downloads (RFC 8620, 6.2). The bytes are a stranger's and the origin is webmail's, so a browser must never run them.
-final class DownloadRoute implements MailRoutes {
-    static final String ANY_TYPE = "application/octet-stream";
+public final class DownloadRoute implements MailRoutes {
+    public static final String ANY_TYPE = "application/octet-stream";
 
     private static final int NAME_CHARS_MAX = 200;
     private static final Pattern TYPE =
             Pattern.compile("(?i)[a-z]{1,20}/[\\w.+-]{1,127}(; ?charset=\"?[\\w.:-]{1,40}\"?)?");
 
-    /// What a browser would run, also when a page loads it as a script or style sheet.
+    /// Matches the types that a browser would run, also when a page loads it as a script or style sheet.
     private static final Pattern ACTIVE =
             Pattern.compile("(?i)multipart/.*|[^;]*(html|[/+]xml|/xsl|script|/css|/wasm|/event-stream)[\\d.]*(;.*)?");
 
     private static final Pattern PICTURE = Pattern.compile("(?i)image/(png|jpeg|gif|webp)");
 
-    /// RFC 9110, 14.1.2.
+    /// A range of bytes (RFC 9110, 14.1.2).
     ///
     /// @param end behind the last byte
     private record Range(long start, long end) {
         private static final Pattern ONE = Pattern.compile("(?i)bytes=\\s*(\\d*)-(\\d*)\\s*");
 
-        /// Empty for what a server may ignore: several ranges, another unit, a malformed one.
+        /// Parses the header; empty for what a server may ignore: several ranges, another unit, a malformed one.
         static Optional<Range> of(String header, long size) {
             Matcher range = ONE.matcher(header);
             if (size == 0 || !range.matches() || (range.group(1) + range.group(2)).isEmpty()) {
@@ -122,7 +122,7 @@ final class DownloadRoute implements MailRoutes {
         return "\"" + blobId + "\"";
     }
 
-    /// RFC 6266, 4.3. Without what would make it a path, or show it backwards.
+    /// Returns a file name without what would make it a path or show it backwards (RFC 6266, 4.3).
     private static String fileName(String given) {
         StringBuilder name = new StringBuilder();
         given.replaceAll("[\\p{Cc}\\p{Cf}/\\\\]", "_")

@@ -16,9 +16,9 @@ final class InboxPreload {
 
     private InboxPreload() {}
 
-    /// The `methodCalls` and `methodResponses` of each request.
+    /// Returns the `methodCalls` and `methodResponses` of each request.
     ///
-    /// @param account its id
+    /// @param account the account's id
     static ArrayNode of(MailVisit visit, JsonNode account) throws IOException {
         ObjectNode folders = exchange(visit, folders(account));
         ArrayNode all = JSON.createArrayNode().add(folders);
@@ -30,7 +30,7 @@ final class InboxPreload {
         return all;
     }
 
-    /// As in `folders.js`.
+    /// Returns the calls that `folders.js` makes.
     private static String folders(JsonNode account) {
         return """
                 [["Mailbox/get", {"accountId": %1$s, "ids": null}, "0"],
@@ -38,7 +38,7 @@ final class InboxPreload {
                    "properties": ["isEnabled", "fromDate", "toDate"]}, "1"]]""".formatted(account);
     }
 
-    /// As in `threads.js`.
+    /// Returns the calls that `threads.js` makes.
     private static String threads(JsonNode account, JsonNode inbox) {
         return """
                 [["Email/query", {"accountId": %1$s, "filter": {"inMailbox": %2$s},

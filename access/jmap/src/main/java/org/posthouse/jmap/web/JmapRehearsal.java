@@ -7,25 +7,34 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.posthouse.dav.Dav;
+import org.posthouse.directory.PasswordVerifier;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.sending.Sending;
 import org.posthouse.jmap.server.JmapMethods;
 import org.posthouse.jmap.server.Writing;
+import org.posthouse.jobs.Background;
 import org.posthouse.scheduling.CalendarScheduler;
 import org.posthouse.session.Login;
+import org.posthouse.session.ScratchMailbox;
 import org.posthouse.wire.Duplex;
 import org.posthouse.wire.StreamDuplex;
 import org.posthouse.wire.TrustedClock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Makes the requests of somebody who reads and writes, so that their code has run before a failover needs it.
-public final class JmapRehearsal {
+final class JmapRehearsal {
+    private static final Logger LOG = LoggerFactory.getLogger(JmapRehearsal.class);
     private static final int ROUNDS = 3;
 
-    /// With `'` for `"`, and for the account `@`.
+    /// In these calls `'` stands for `"`, and `@` for the account.
     private static final String CALLS = """
             {'using':['urn:ietf:params:jmap:core','urn:ietf:params:jmap:mail','urn:ietf:params:jmap:submission'],
             'methodCalls':[
@@ -63,9 +72,28 @@ public final class JmapRehearsal {
         this.served = served;
     }
 
-    /// @param login lets anybody into a store that is thrown away
+    /// Rehearses in the background, and logs how it went.
+    static void start(LocalNode node, JmapService service) {
+        Background background = node.background();
+        background.startHeavy(ScratchMailbox.NAME, () -> {
+            long begun = background.nanos();
+            try {
+                run(service, node.folder().resolve(ScratchMailbox.NAME));
+                new PasswordVerifier(background::nanos, new SecureRandom()).waste(ScratchMailbox.NAME);
+                LOG.info("JMAP is warmed up, after {} ms", (background.nanos() - begun) / 1_000_000);
+            } catch (IOException | RuntimeException e) {
+                LOG.warn("JMAP could not warm up: the first failover to {} will take longer", node.name(), e);
+            }
+        });
+    }
+
+    /// @param folder for a mailbox that is thrown away
     /// @throws IOException if a request fails
-    public static void run(JmapService service, Login login) throws IOException {
+    static void run(JmapService service, Path folder) throws IOException {
+        ScratchMailbox.use(folder, login -> run(service, login));
+    }
+
+    private static void run(JmapService service, Login login) throws IOException {
         Writing writing = new Writing(
                 new Sending(List::of, Optional::empty), TrustedClock.system().stamps());
         try (Jmap jmap = JmapMethods.engine(_ -> 0, Optional::empty, writing)) {
@@ -96,7 +124,7 @@ public final class JmapRehearsal {
         return json.readTree(send(line, body));
     }
 
-    /// By a token: a password would be remembered as right, also for the real mail.
+    /// Sends a request with a token, since a password would be remembered as right, also for the real mail.
     private String send(String line, String body) throws IOException {
         String request = line + " HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer none\r\nConnection: close\r\n"
                 + "Idempotency-Key: " + UUID.randomUUID() + "\r\nContent-Type: application/json\r\n"

@@ -1,9 +1,6 @@
 package org.posthouse.jmap.web;
 
-import org.posthouse.dav.DavRoute;
-import org.posthouse.webmail.LabelRoutes;
 import static java.nio.charset.StandardCharsets.US_ASCII;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.util.List;
@@ -13,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.posthouse.cluster.MailSettings;
 import org.posthouse.dav.Dav;
+import org.posthouse.dav.DavRoute;
 import org.posthouse.frontend.HttpRelay;
 import org.posthouse.frontend.JmapRelay;
 import org.posthouse.http.HttpServer;
@@ -22,9 +20,8 @@ import org.posthouse.jmap.Blobs;
 import org.posthouse.jmap.Jmap;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
-import org.posthouse.link.LinkServices;
 import org.posthouse.link.LinkStream;
-import org.posthouse.link.Opening;
+import org.posthouse.link.call.CallOffer;
 import org.posthouse.session.Login;
 import org.posthouse.wire.Duplex;
 
@@ -40,41 +37,36 @@ public final class JmapService implements LinkService {
 
     /// The virtual servers, as this node knows them.
     public interface Servers {
-        /// False if it is known to have no resource `web`.
+        /// Returns false if a virtual server is known to have no resource `web`.
         boolean offered(String virtualServer);
 
-        /// Empty while its `web` is not online here.
+        /// Returns a virtual server's engines while its `web` is online here.
         Optional<Served> served(String virtualServer);
-
-        /// Told now and then while the cluster has JMAP clients; returns at once.
-        default void inUse(JmapService service) {}
     }
 
     /// One virtual server's JMAP and DAV.
     ///
-    /// @param outsideImages whether they are fetched for a reader who asks
+    /// @param outsideImages whether images from other sites are fetched for a reader who asks
     public record Served(Login login, Jmap jmap, Blobs blobs, Dav dav, BooleanSupplier outsideImages) {}
 
     /// How a request has come.
     ///
-    /// @param stands whether the front end still waits, and this is still the place to be
+    /// @param stands whether the front end still waits, and this node still serves the mail
     public record Arrival(Duplex stream, Served served, BooleanSupplier stands) {}
 
-    /// @param more besides those of JMAP itself
+    /// @param more the routes besides those of JMAP and DAV
     public JmapService(Servers servers, WebmailSignIn sessions, Supplier<List<MailRoutes>> more) {
         this.servers = servers;
         this.sessions = sessions;
         this.more = more;
     }
 
-    /// Offers it to front ends.
-    public void register(LinkServices services) {
-        services.register(JmapRelay.KIND, LinkServices::nodesAndFrontEnds, this);
-        services.register(JmapRelay.SESSION, LinkServices::nodesAndFrontEnds, this);
-        services.register(JmapRelay.IN_USE, LinkServices::nodesAndFrontEnds, this);
+    /// Tells front ends whose session a cookie is.
+    CallOffer<String, String> sessionCall() {
+        return JmapRelay.SESSION.answeredBy((_, secret) -> home(secret));
     }
 
-    /// Of the request that this thread serves.
+    /// Returns how the request that this thread serves has come.
     static Arrival arrival() {
         return ARRIVAL.get();
     }
@@ -104,11 +96,6 @@ public final class JmapService implements LinkService {
         });
     }
 
-    @Override
-    public void notice(Link from, Opening head, byte[] message) {
-        servers.inUse(this);
-    }
-
     /// Only somebody whose credentials the front end has found right gets this far.
     private static void refuse(LinkStream stream) throws IOException {
         byte[] problem = MailVisit.bytes(new Problem(403, "web access is not switched on for this mailbox").json());
@@ -122,14 +109,12 @@ public final class JmapService implements LinkService {
         }
     }
 
-    @Override
-    public byte[] call(Link from, Opening head, byte[] secret) throws IOException {
+    private String home(String secret) throws IOException {
         try {
-            return sessions.find(new String(secret, UTF_8))
+            return sessions.find(secret)
                     .map(reader ->
                             reader.user().virtualServer() + " " + reader.user().address())
-                    .orElse("")
-                    .getBytes(UTF_8);
+                    .orElse("");
         } catch (Problem e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -144,9 +129,10 @@ public final class JmapService implements LinkService {
                     new UploadRoute(),
                     new DownloadRoute(),
                     new EventRoute(),
-                    new LabelRoutes(),
                     new SocketRoute(api),
-                    new DavRoute());
+                    router -> router.any(DavRoute::serves, visit -> new DavRoute(
+                                    visit.arrival().served().dav())
+                            .serve(visit.request(), visit.response(), visit.user(), visit.store())));
             OwnerLogins logins = new OwnerLogins(sessions);
             server = new HttpServer(
                     List.of(rules -> Stream.concat(own.stream(), more.get().stream())

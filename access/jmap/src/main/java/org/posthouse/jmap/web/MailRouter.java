@@ -1,6 +1,5 @@
 package org.posthouse.jmap.web;
 
-import org.posthouse.dav.DavRoute;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.Method;
 import io.helidon.webserver.CloseConnectionException;
@@ -9,6 +8,7 @@ import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import java.io.IOException;
 import java.util.function.Predicate;
+import org.posthouse.dav.DavRoute;
 import org.posthouse.frontend.JmapRelay;
 import org.posthouse.frontend.WebCredentials;
 import org.posthouse.http.Problem;
@@ -38,12 +38,11 @@ public final class MailRouter {
         rules.route(Method.GET, path, (request, response) -> serve(route, request, response));
     }
 
-    /// As [#get].
     public void post(String path, Route route) {
         rules.route(Method.POST, path, (request, response) -> serve(route, request, response));
     }
 
-    /// For any method and path.
+    /// Registers a route for any method and path.
     void any(Predicate<ServerRequest> serves, Route route) {
         rules.any((request, response) -> {
             if (serves.test(request)) {

@@ -13,9 +13,8 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import org.posthouse.http.HttpRequests;
 import org.posthouse.jmap.Blobs;
 import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapCaller;
@@ -31,18 +30,15 @@ public record MailVisit(
         JmapService.Arrival arrival,
         BooleanSupplier signedOut) {
 
-    /// Less fits into one packet anyway.
+    /// A shorter body fits into one packet anyway.
     private static final int COMPRESSED_FROM_BYTES = 1024;
 
-    /// RFC 9110, 12.5.3: a weight of 0 means "not".
-    private static final Pattern GZIP = Pattern.compile("(?i)\\s*gzip\\s*(;\\s*q=(?!0(\\.0*)?\\s*$).*)?");
-
-    /// The canonical address.
+    /// Returns the user's canonical address.
     public String user() {
         return caller.user();
     }
 
-    /// What is read from it counts only after [MailStore#confirm].
+    /// Returns the user's mail. What is read from it counts only after [MailStore#confirm].
     public MailStore store() {
         return caller.store();
     }
@@ -55,46 +51,41 @@ public record MailVisit(
         return arrival.served().blobs();
     }
 
-    /// Of the route's path.
+    /// Returns a parameter of the route's path.
     public String parameter(String name) {
         return request.path().pathParameters().get(name);
     }
 
-    /// Of the URL's query; empty if it has no value.
+    /// Returns a parameter of the URL's query; empty if it has no value.
     public Optional<String> query(String name) {
         return request.query().all(name, List::of).stream().findFirst().filter(value -> !value.isEmpty());
     }
 
-    /// Empty if the request has none.
+    /// Returns the first header field of that name.
     public Optional<String> header(String name) {
-        return request.headers().all(HeaderNames.create(name), List::of).stream()
-                .findFirst();
+        return HttpRequests.header(request, name);
     }
 
-    /// Of the request's body; front ends always give it.
-    long length() {
+    /// Returns the length of the request's body, which front ends always give.
+    public long length() {
         return request.headers().contentLength().orElse(0);
     }
 
-    InputStream body() {
-        return length() == 0 ? InputStream.nullInputStream() : request.content().inputStream();
-    }
-
-    boolean takesGzip() {
-        return Stream.of(header("Accept-Encoding").orElse("").split(",")).anyMatch(GZIP.asMatchPredicate());
+    public InputStream body() {
+        return HttpRequests.body(request);
     }
 
     /// Answers with text, compressed if the client takes that.
     public void send(String type, byte[] body) throws IOException {
         response.header(HeaderNames.CONTENT_TYPE, type).header(HeaderNames.VARY, "Accept-Encoding");
-        if (takesGzip() && body.length >= COMPRESSED_FROM_BYTES) {
+        if (HttpRequests.takesGzip(request) && body.length >= COMPRESSED_FROM_BYTES) {
             response.header(HeaderNames.CONTENT_ENCODING, "gzip").send(gzip(body));
         } else {
             response.send(body);
         }
     }
 
-    void send(JsonNode json) throws IOException {
+    public void send(JsonNode json) throws IOException {
         send("application/json", bytes(json));
     }
 

@@ -33,7 +33,7 @@ final class OwnerLogins {
 
     private final WebmailSignIn sessions;
 
-    /// Or LDAP would be asked for every request. What the cluster knows of a user counts at once all the same.
+    /// Passwords are remembered briefly, or LDAP would be asked at every request. A change to the user counts at once.
     private final RecentLogins<Checked> passwords = new RecentLogins<>(Duration.ofMinutes(1));
 
     private record Checked(String user, long generation) {}
@@ -42,7 +42,7 @@ final class OwnerLogins {
         this.sessions = sessions;
     }
 
-    /// @throws Problem if the request is nobody's who is served here
+    /// @throws Problem unless the request is from a user whose mail is served here
     MailVisit visit(ServerRequest request, ServerResponse response, JmapService.Arrival arrival) {
         WebCredentials credentials = WebCredentials.of(
                         request.headers().all(HeaderNames.AUTHORIZATION, List::of),

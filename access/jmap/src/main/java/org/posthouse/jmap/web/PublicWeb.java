@@ -21,12 +21,12 @@ import org.posthouse.wire.HttpConnection;
 import org.posthouse.wire.ServerTrust;
 import org.posthouse.wire.SocketDeadline;
 
-/// Connects to web servers that a stranger has named. As for MTA-STS, the address that was checked is the one that is
+/// Connects to web servers that a stranger has named. The address that was checked is the one that is
 /// connected to.
 ///
 /// @param authorities none for the system's
 /// @param patience for a request with all its redirects
-record PublicWeb(
+public record PublicWeb(
         MailDns dns,
         Predicate<InetSocketAddress> reachable,
         List<? extends Certificate> authorities,
@@ -35,10 +35,10 @@ record PublicWeb(
 
     private static final int ADDRESSES_MAX = 3;
 
-    /// Follows no redirect.
+    /// Posts a body, and follows no redirect.
     ///
     /// @return the status
-    int post(String url, Map<String, String> headers, byte[] body) throws IOException {
+    public int post(String url, Map<String, String> headers, byte[] body) throws IOException {
         Map<String, String> all = new HashMap<>(Map.of("User-Agent", "Posthouse", "Connection", "close"));
         all.putAll(headers);
         try (SocketDeadline deadline = new SocketDeadline(patience)) {
@@ -51,14 +51,14 @@ record PublicWeb(
         }
     }
 
-    static URI uri(String url) throws IOException {
+    public static URI uri(String url) throws IOException {
         return WebAddress.of(url)
                 .map(address -> URI.create(address.url().split("#", 2)[0]))
                 .filter(uri -> uri.getHost() != null)
                 .orElseThrow(() -> new IOException("unsupported URL"));
     }
 
-    Socket connect(URI uri, SocketDeadline deadline) throws IOException {
+    public Socket connect(URI uri, SocketDeadline deadline) throws IOException {
         boolean secure = uri.getScheme().equals("https");
         int port = uri.getPort() >= 0 ? uri.getPort() : secure ? 443 : 80;
         List<InetSocketAddress> servers = addresses(uri.getHost()).stream()

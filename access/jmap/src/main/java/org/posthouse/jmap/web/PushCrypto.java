@@ -60,7 +60,7 @@ final class PushCrypto {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
-    /// Some clients write plain base64.
+    /// Decodes base64url. Some clients write plain base64.
     static byte[] bytes(String text) {
         return Base64.getUrlDecoder().decode(text.replace('+', '-').replace('/', '_'));
     }
@@ -87,7 +87,8 @@ final class PushCrypto {
         return encrypt(message, client, newKeys(), salt);
     }
 
-    /// As one record of `aes128gcm` (RFC 8188). The key agreement refuses a point that is not on the curve.
+    /// Encrypts a message as one record of `aes128gcm` (RFC 8188). The key agreement refuses a point that is not on the
+    /// curve.
     static byte[] encrypt(byte[] message, PushSubscription.Keys client, KeyPair own, byte[] salt)
             throws GeneralSecurityException {
         byte[] clientPoint = bytes(client.p256dh());
@@ -130,7 +131,7 @@ final class PushCrypto {
                         .thenExpand(info, bytes));
     }
 
-    /// A JWT, signed with ES256.
+    /// Returns a JWT, signed with ES256.
     ///
     /// @param privateKey in PKCS #8
     static String token(byte[] privateKey, JsonNode claims) throws GeneralSecurityException {

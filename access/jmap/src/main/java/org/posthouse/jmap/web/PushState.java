@@ -22,7 +22,7 @@ record PushState(List<One> states) {
         }
     }
 
-    /// As it is now.
+    /// Returns the present states.
     ///
     /// @param types with commas between; `*` for all
     static PushState of(StateWatch watch, String types) {
@@ -39,7 +39,7 @@ record PushState(List<One> states) {
         return new PushState(states);
     }
 
-    /// The same without a stream.
+    /// Returns the present states for a client that has no stream.
     static PushState once(MailVisit visit, String types) {
         try (StateWatch watch = visit.jmap().watch(visit.caller(), () -> {})) {
             return of(watch, types);

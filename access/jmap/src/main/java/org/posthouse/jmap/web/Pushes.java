@@ -39,13 +39,13 @@ final class Pushes {
 
     enum Form {
         EVENTS,
-        /// `closeafter=state`
+        /// The stream ends after one event (`closeafter=state`).
         ONE_EVENT,
-        /// Each has its id as `pushState` too.
+        /// Each event has its id as `pushState` too.
         FOR_WEB_SOCKET
     }
 
-    /// @param types as of [PushState#of]
+    /// @param types see [PushState#of]
     /// @param ping zero for none
     Pushes(MailVisit visit, String types, Form form, Duration ping) {
         this.visit = visit;
@@ -54,7 +54,7 @@ final class Pushes {
         this.ping = ping;
     }
 
-    /// Until the stream ends.
+    /// Sends events until the stream ends.
     void send() {
         try (StateWatch watch = visit.jmap().watch(visit.caller(), touched::release)) {
             PushState first = PushState.of(watch, types);

@@ -69,7 +69,7 @@ record SocketRoute(ApiRoute api) implements MailRoutes {
         return Optional.empty();
     }
 
-    /// Of a message that was refused unread: its client waits for an answer with that id.
+    /// Reads the id of a message that was refused unread, since its client waits for an answer with that id.
     private static void readId(MailVisit visit, Message message) {
         if (!visit.request().content().consumed()) {
             try {

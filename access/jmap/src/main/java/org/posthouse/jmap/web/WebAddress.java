@@ -12,15 +12,15 @@ import java.util.regex.Pattern;
 /// in it: no user name before the host, no backslashes, and international names in ASCII.
 ///
 /// @param host in lower case; an IPv6 address has its brackets
-record WebAddress(String host, String url) {
+public record WebAddress(String host, String url) {
     private static final Pattern PARTS =
             Pattern.compile("(?is)(?:(?<scheme>https?):[/\\\\]*+|//|(?=www\\.))(?<authority>[^/\\\\?#]*+)(?<rest>.*)");
     private static final Pattern HOST_AND_PORT = Pattern.compile("(?s)(\\[[^]]*+]|[^:]*+)(:\\d{1,5})?:?");
     private static final Pattern HOST = Pattern.compile("[a-z0-9_][a-z0-9_.-]{0,253}|\\[[0-9a-f:.]{2,45}]");
     private static final String UNESCAPED = "-._~!$&'()*+,;=:@/?";
 
-    /// Empty if it is relative, of another scheme, or has no proper host.
-    static Optional<WebAddress> of(String written) {
+    /// Parses an address; empty if it is relative, of another scheme, or has no proper host.
+    public static Optional<WebAddress> of(String written) {
         Matcher parts = PARTS.matcher(written.strip().replaceAll("[\t\r\n]", "")); // as browsers do
         if (!parts.matches()) {
             return Optional.empty();
@@ -39,8 +39,8 @@ record WebAddress(String host, String url) {
         return host(server.group(1)).map(host -> new WebAddress(host, scheme + "://" + host + port + path + fragment));
     }
 
-    /// A host's name in ASCII; empty if it is none.
-    static Optional<String> host(String written) {
+    /// Returns a host's name in ASCII; empty if it is none.
+    public static Optional<String> host(String written) {
         try {
             return Optional.of(written)
                     .filter(name -> name.length() <= 255)

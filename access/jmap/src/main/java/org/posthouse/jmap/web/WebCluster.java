@@ -4,20 +4,20 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.posthouse.cluster.ClusterImage;
+import org.posthouse.calls.OwnerWait;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.WebResource;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.jmap.Colleagues;
 import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapCaller;
 import org.posthouse.jmap.JmapCluster;
 import org.posthouse.jmap.sending.ScheduledMail;
+import org.posthouse.link.call.CallRefusedException;
 import org.posthouse.mail.Rights;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
@@ -27,15 +27,12 @@ import org.posthouse.sharing.ClusterStores;
 import org.posthouse.sharing.HomeServer;
 
 /// The cluster as the JMAP of one virtual server sees it.
-record WebCluster(String server, ClusterStores stores, Supplier<ClusterImage> image, Colleagues colleagues)
-        implements JmapCluster {
+record WebCluster(LocalNode node, String server, ClusterStores stores, Colleagues colleagues) implements JmapCluster {
     private static final String TOPIC = "jmap";
     private static final String SCHEDULED_TOPIC = "jmap-scheduled";
 
     /// A new owner opens its store first and starts JMAP a moment later.
     private static final Duration ONLINE_WITHIN = Duration.ofSeconds(3);
-
-    private static final Duration RETRY_AFTER = Duration.ofMillis(50);
 
     /// Answers other virtual servers.
     ///
@@ -94,12 +91,12 @@ record WebCluster(String server, ClusterStores stores, Supplier<ClusterImage> im
     }
 
     private boolean hasWeb(String name) {
-        VirtualServer known = image.get().virtualServers().get(name);
+        VirtualServer known = node.image().virtualServers().get(name);
         return known != null && WebResource.of(known);
     }
 
     private Optional<String> serverOf(String user) {
-        return Optional.ofNullable(image.get().directory().users().get(user)).map(DirectoryImage.User::virtualServer);
+        return Optional.ofNullable(node.image().directory().users().get(user)).map(DirectoryImage.User::virtualServer);
     }
 
     @Override
@@ -113,21 +110,20 @@ record WebCluster(String server, ClusterStores stores, Supplier<ClusterImage> im
     }
 
     private byte[] ask(String home, byte[] message) throws IOException {
-        long deadline = System.nanoTime() + ONLINE_WITHIN.toNanos();
-        do {
+        return new OwnerWait(node.background(), ONLINE_WITHIN).run(false, () -> {
             ByteReader answer = stores.ask(home, TOPIC, new ByteWriter().blob(message));
-            if (answer.flag()) {
-                return answer.blob();
+            if (!answer.flag()) {
+                throw new CallRefusedException(
+                        CallRefusedException.Reason.NOT_OWNER, offline(home).getMessage());
             }
-            LockSupport.parkNanos(RETRY_AFTER.toNanos());
-        } while (System.nanoTime() - deadline < 0);
-        throw offline(home);
+            return answer.blob();
+        });
     }
 
-    /// Also by an alias that leads to one user.
+    /// Finds a user, also by an alias that leads to one user only.
     @Override
     public Optional<String> user(String address) {
-        DirectoryImage directory = image.get().directory();
+        DirectoryImage directory = node.image().directory();
         return Addresses.canonical(address)
                 .map(directory::currentAddress)
                 .map(name -> Optional.ofNullable(directory.aliases().get(name))

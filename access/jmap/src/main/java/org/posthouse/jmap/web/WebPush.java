@@ -30,9 +30,9 @@ import org.posthouse.jmap.push.PushSubscription;
 
 /// Posts pushes to the push services that clients name (RFC 8030), by HTTPS and only to public addresses. A redirect
 /// counts as a failure.
-public final class WebPush implements PushGateway {
+final class WebPush implements PushGateway {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
-    /// For which a push service keeps a message for a device that is off.
+    /// How long a push service keeps a message for a device that is off.
     private static final Duration KEPT = Duration.ofDays(1);
     private static final Duration TOKEN_LASTS = Duration.ofHours(12);
     private static final int TOKENS_MAX = 1_000;
@@ -42,10 +42,10 @@ public final class WebPush implements PushGateway {
     private final SharedKeyPair keys;
     private final CredentialNames credentials;
     private final PublicWeb web;
-    /// By their claims, which change every hour: Apple asks for no more tokens than that.
+    /// Tokens are kept by their claims, which change every hour: Apple asks for no more tokens than that.
     private final Map<String, String> tokens = new ConcurrentHashMap<>();
 
-    public WebPush(Supplier<ClusterImage> image, WebAccess access, MailDns dns) {
+    WebPush(Supplier<ClusterImage> image, WebAccess access, MailDns dns) {
         this(
                 image,
                 access,
@@ -107,7 +107,7 @@ public final class WebPush implements PushGateway {
                 return uri;
             }
         } catch (IOException | IllegalArgumentException _) {
-            // It gets the same answer.
+            // A malformed URL is refused below.
         }
         throw new IllegalArgumentException("expected a URL that begins with https://");
     }

@@ -1,33 +1,35 @@
 package org.posthouse.jmap.web;
 
-import java.util.function.Supplier;
-import org.posthouse.cluster.ClusterImage;
+import java.util.Optional;
+import java.util.function.Function;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.jmap.sending.Sending;
+import org.posthouse.link.Link;
 import org.posthouse.smtp.SenderAddresses;
 import org.posthouse.smtp.SmtpType;
-import org.posthouse.transport.Ways;
 
-/// Lets JMAP send by the SMTP of its virtual server.
+/// Lets JMAP and calendars send by the SMTP of its virtual server.
 public final class WebSending {
     private final SmtpType smtp;
-    private final Ways ways;
-    private final Supplier<ClusterImage> image;
+    private final LocalNode node;
+    private final Function<String, Optional<Link>> owners;
     private final SenderAddresses addresses;
 
-    public WebSending(SmtpType smtp, Ways ways, Supplier<ClusterImage> image) {
+    /// @param owners returns the link to a virtual server's owner
+    public WebSending(LocalNode node, SmtpType smtp, Function<String, Optional<Link>> owners) {
         this.smtp = smtp;
-        this.ways = ways;
-        this.image = image;
-        this.addresses = new SenderAddresses(() -> image.get().directory());
+        this.node = node;
+        this.owners = owners;
+        this.addresses = new SenderAddresses(() -> node.image().directory());
     }
 
-    public Sending of(String virtualServer) {
-        return new Sending(addresses::of, () -> smtp.submitter(virtualServer, ways::owner), this::profile);
+    Sending of(String virtualServer) {
+        return new Sending(addresses::of, () -> smtp.submitter(virtualServer, owners), this::profile);
     }
 
     private Sending.Profile profile(String address) {
-        DirectoryImage.User user = image.get().directory().users().get(address);
+        DirectoryImage.User user = node.image().directory().users().get(address);
         return user == null
                 ? Sending.Profile.NONE
                 : new Sending.Profile(

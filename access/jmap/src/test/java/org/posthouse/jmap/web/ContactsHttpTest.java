@@ -1,7 +1,7 @@
 package org.posthouse.jmap.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.posthouse.jmap.web.WebClient.WEB;
+import static org.posthouse.jmap.web.SharedWeb.WEB;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
@@ -13,15 +13,15 @@ import org.posthouse.testkit.DavAnswer;
 import org.posthouse.testkit.DavTexts;
 
 /// JMAP for Contacts beside CardDAV, through a front end's relay.
-class ContactsHttpTest {
-    private final WebClient client = WebClient.create();
+public class ContactsHttpTest {
+    private final WebClient client = WebClient.of(WEB);
     private final String account = client.account();
     private final String home = "/dav/addressbooks/" + client.user() + "/";
     private final String book = call(client, account, "AddressBook/get", "'ids':null")
             .at("/list/0/id")
             .asText();
 
-    static JsonNode call(WebClient client, String account, String method, String arguments) {
+    public static JsonNode call(WebClient client, String account, String method, String arguments) {
         return WebClient.json(client.api("{'using':['%s'],'methodCalls':[['%s',{'accountId':'%s',%s},'0']]}"
                         .formatted(Jmap.CONTACTS, method, account, arguments)))
                 .at("/methodResponses/0/1");
@@ -84,7 +84,7 @@ class ContactsHttpTest {
                 .containsExactly(colleague);
         assertThat(call("ContactCard/copy", copy).at("/notCreated/a/existingId"))
                 .isEqualTo(copied);
-        assertThat(call(WebClient.create(), account, "ContactCard/get", "'ids':null")
+        assertThat(call(WebClient.of(WEB), account, "ContactCard/get", "'ids':null")
                         .get("type")
                         .asText())
                 .isEqualTo("accountNotFound");

@@ -1,7 +1,7 @@
 package org.posthouse.jmap.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.posthouse.jmap.web.WebClient.WEB;
+import static org.posthouse.jmap.web.SharedWeb.WEB;
 
 import java.io.IOException;
 import java.util.Map;
@@ -15,7 +15,7 @@ import org.posthouse.testkit.DavTexts;
 
 /// DAV through a front end's relay.
 class DavHttpTest {
-    private final WebClient client = WebClient.create();
+    private final WebClient client = WebClient.of(WEB);
     private final String calendar = "/dav/calendars/" + client.user() + "/default/";
 
     @ParameterizedTest

@@ -2,6 +2,7 @@ package org.posthouse.jmap.web;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.posthouse.jmap.web.SharedWeb.WEB;
 
 import java.util.Arrays;
 import java.util.Random;
@@ -9,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.posthouse.testkit.SampleMessages;
 
 class DownloadRangesTest {
-    private final WebClient ann = WebClient.create();
+    private final WebClient ann = WebClient.of(WEB);
     private final String downloads = "/jmap/download/" + ann.account() + "/";
 
     @Test
@@ -60,11 +61,11 @@ class DownloadRangesTest {
         byte[] bytes = new byte[700_000];
         new Random(1).nextBytes(bytes);
         String target = downloads + ann.upload(bytes) + "/a";
-        int owners = WebClient.WEB.owners();
+        int owners = WEB.owners();
         var answer = ann.with("Range", "bytes=1000-")
                 .doomed(WebFixture.Loss.DIES, 400_001)
                 .get(target);
         assertThat(answer.body()).isEqualTo(Arrays.copyOfRange(bytes, 1000, bytes.length));
-        assertThat(WebClient.WEB.owners()).isEqualTo(owners + 1);
+        assertThat(WEB.owners()).isEqualTo(owners + 1);
     }
 }

@@ -41,10 +41,10 @@ public final class FixtureCluster implements LocalNode, Sealing {
     public static final String SERVER = "vs1";
     public static final String DOMAIN = "example.org";
 
-    /// Of all users.
+    /// The password of all users.
     public static final String PASSWORD = "secret";
 
-    /// With a user's address behind it, a bearer token.
+    /// This prefix and a user's address make a bearer token.
     public static final String TOKEN_OF = "token-of-";
 
     static final LoginThrottle.Limits LIMITS =
@@ -58,7 +58,7 @@ public final class FixtureCluster implements LocalNode, Sealing {
     final LoginGuard guard;
     private volatile ClusterImage image = ClusterImage.EMPTY;
 
-    FixtureCluster() {
+    public FixtureCluster() {
         var storage = List.of(new FirstPlan.PlannedResource("storage", "storage-group", new TreeMap<>(), List.of()));
         run(new Command.CreateCluster(new FirstPlan(
                         "id",
@@ -124,7 +124,7 @@ public final class FixtureCluster implements LocalNode, Sealing {
         }
     }
 
-    /// As a node decides about log-ins.
+    /// Returns a login that decides as a node does.
     Login login(MailStore store) {
         return new Login() {
             @Override

@@ -15,7 +15,7 @@ import org.posthouse.mailstore.MailStore;
 import org.posthouse.testkit.Wait;
 
 /// The push of a [WebFixture]'s owner. It reaches no server but the one that a test allows.
-final class FixturePushes implements AutoCloseable {
+public final class FixturePushes implements AutoCloseable {
     private final List<InetSocketAddress> allowed = new CopyOnWriteArrayList<>();
     private final List<X509Certificate> authorities = new CopyOnWriteArrayList<>();
     private final List<Jmap> engines = new ArrayList<>();
@@ -30,7 +30,7 @@ final class FixturePushes implements AutoCloseable {
         gateway.prepare();
     }
 
-    /// Of the next node.
+    /// Adds the next node's engine.
     synchronized void add(Jmap engine) {
         engines.add(engine);
     }
@@ -47,13 +47,13 @@ final class FixturePushes implements AutoCloseable {
         }
     }
 
-    void allowOnly(OwnWeb service) {
+    public void allowOnly(OwnWeb service) {
         allowNone();
         authorities.addAll(service.authority);
         allowed.add(service.address());
     }
 
-    void allowNone() {
+    public void allowNone() {
         allowed.clear();
         authorities.clear();
     }

@@ -43,7 +43,7 @@ import org.posthouse.testkit.Wait;
 class InvitationsByMailTest {
     private static final String TIME = "DTSTART:20970104T100000Z|DTEND:20970104T110000Z|SUMMARY:Grüße";
 
-    private final WebFixture web = WebFixture.shared();
+    private final WebFixture web = SharedWeb.WEB;
     private final String ann = web.user();
     private final String bob = web.user();
 

@@ -1,10 +1,9 @@
 package org.posthouse.jmap.web;
 
-import org.posthouse.webmail.MailCookie;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.posthouse.jmap.web.SharedWeb.WEB;
 import static org.posthouse.jmap.web.WebClient.ECHO;
-import static org.posthouse.jmap.web.WebClient.WEB;
 import static org.posthouse.jmap.web.WebClient.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -22,6 +21,7 @@ import org.posthouse.directory.AppPassword;
 import org.posthouse.frontend.HttpRelay;
 import org.posthouse.frontend.JmapRelay;
 import org.posthouse.frontend.WebCredentials;
+import org.posthouse.http.WebmailSignIn;
 import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.Principals;
 import org.posthouse.jmap.protocol.JmapLimits;
@@ -29,7 +29,7 @@ import org.posthouse.testkit.Wait;
 
 /// Requests that have one answer, through the front end.
 class JmapHttpTest {
-    private final WebClient client = WebClient.create();
+    private final WebClient client = WebClient.of(WEB);
 
     private static String header(HttpResponse<?> response, String name) {
         return response.headers().firstValue(name).orElse("");
@@ -67,7 +67,7 @@ class JmapHttpTest {
     void frontEndsKeepWhatTheSessionPromises() {
         assertThat(JmapRelay.UPLOAD_BYTES_MAX).isGreaterThanOrEqualTo(JmapLimits.UPLOAD_BYTES_MAX);
         assertThat(HttpRelay.BODY_BYTES_MAX).isGreaterThanOrEqualTo(JmapLimits.REQUEST_BYTES_MAX);
-        assertThat(WebCredentials.COOKIE).isEqualTo(MailCookie.NAME);
+        assertThat(WebCredentials.COOKIE).isEqualTo(WebmailSignIn.COOKIE);
     }
 
     @Test
@@ -75,7 +75,7 @@ class JmapHttpTest {
         var program = client.only().api(ECHO);
         assertThat(program.statusCode()).isEqualTo(401);
         assertThat(program.headers().allValues("WWW-Authenticate")).anyMatch(value -> value.startsWith("Basic"));
-        var browser = client.only("Sec-Fetch-Site", "same-origin", "Cookie", MailCookie.NAME + "=x.y")
+        var browser = client.only("Sec-Fetch-Site", "same-origin", "Cookie", WebmailSignIn.COOKIE + "=x.y")
                 .api(ECHO);
         assertThat(browser.statusCode()).isEqualTo(401);
         assertThat(browser.headers().allValues("WWW-Authenticate")).containsExactly("Bearer realm=\"mail\"");
@@ -176,7 +176,7 @@ class JmapHttpTest {
         assertThat(header(picture, "Content-Type")).isEqualTo("image/png");
         assertThat(header(picture, "Content-Disposition"))
                 .isEqualTo("inline; filename=\"_ ___x.png\"; filename*=UTF-8''%C3%BC%20%22__x.png");
-        assertThat(WebClient.create().get(blob + "a").statusCode()).isEqualTo(404);
+        assertThat(WebClient.of(WEB).get(blob + "a").statusCode()).isEqualTo(404);
     }
 
     @Test

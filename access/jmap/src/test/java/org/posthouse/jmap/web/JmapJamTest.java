@@ -2,6 +2,7 @@ package org.posthouse.jmap.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.posthouse.jmap.web.SharedWeb.WEB;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -25,9 +26,9 @@ class JmapJamTest {
     void logsInReadsAndSends(@TempDir Path folder) throws IOException, InterruptedException {
         assumeTrue(Installed.node().isPresent(), "needs Node.js 20 or later");
         assumeTrue(Installed.has(LIBRARY), "jmap-jam is not installed; .ci/run does that");
-        WebFixture web = WebClient.WEB;
+        WebFixture web = WEB;
         String user = web.user();
-        WebClient sender = WebClient.create();
+        WebClient sender = WebClient.of(WEB);
         String message =
                 "From: " + sender.user() + "\r\nMessage-ID: <1@example.org>\r\nSubject: Invoices\r\n\r\nPlease pay.";
         web.add(user, message);

@@ -3,7 +3,7 @@ package org.posthouse.jmap.web;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.posthouse.jmap.web.WebClient.WEB;
+import static org.posthouse.jmap.web.SharedWeb.WEB;
 import static org.posthouse.jmap.web.WebClient.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -31,7 +31,7 @@ class JmapPushTest {
     private static final String MESSAGE = "Subject: news\r\n\r\ntext\r\n";
     private static final String REQUEST = "{'@type':'Request','id':'r1'," + WebClient.ECHO.substring(1);
 
-    private final WebClient client = WebClient.create();
+    private final WebClient client = WebClient.of(WEB);
     private final String account = client.account();
 
     private static BufferedReader events(WebClient client, String query) {

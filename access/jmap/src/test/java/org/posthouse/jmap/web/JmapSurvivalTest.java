@@ -1,7 +1,7 @@
 package org.posthouse.jmap.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.posthouse.jmap.web.WebClient.WEB;
+import static org.posthouse.jmap.web.SharedWeb.WEB;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Random;
@@ -13,13 +13,13 @@ import org.posthouse.jmap.web.WebFixture.Loss;
 class JmapSurvivalTest {
     private static final int IN_THE_HEAD = 20;
 
-    private final WebClient client = WebClient.create();
+    private final WebClient client = WebClient.of(WEB);
     private final int owners = WEB.owners();
 
     @ParameterizedTest
     @EnumSource
     void aDraftIsSavedOnceAndSentOnce(Loss loss) {
-        WebClient reader = WebClient.create();
+        WebClient reader = WebClient.of(WEB);
         String drafts = client.call("Mailbox/set", "'create':{'m':{'name':'Mine'}}")
                 .at("/created/m/id")
                 .asText();

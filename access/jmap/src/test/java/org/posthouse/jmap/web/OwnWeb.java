@@ -24,13 +24,13 @@ import org.posthouse.link.Authority;
 import org.posthouse.wire.Pem;
 
 /// A test's web server on a free port of 127.0.0.1.
-final class OwnWeb implements AutoCloseable {
+public final class OwnWeb implements AutoCloseable {
     private static final InetSocketAddress FREE = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0);
 
-    final List<HttpExchange> requests = new CopyOnWriteArrayList<>();
+    public final List<HttpExchange> requests = new CopyOnWriteArrayList<>();
 
-    /// That has issued its certificate; none without TLS.
-    final List<X509Certificate> authority;
+    /// The authority that has issued the server's certificate; none without TLS.
+    public final List<X509Certificate> authority;
 
     private final HttpServer server;
 
@@ -44,12 +44,13 @@ final class OwnWeb implements AutoCloseable {
         server.start();
     }
 
-    static OwnWeb plain(HttpHandler handler) throws IOException {
+    public static OwnWeb plain(HttpHandler handler) throws IOException {
         return new OwnWeb(HttpServer.create(FREE, 0), List.of(), handler);
     }
 
     /// @param host that its certificate names
-    static OwnWeb secure(Path folder, String host, HttpHandler handler) throws IOException, GeneralSecurityException {
+    public static OwnWeb secure(Path folder, String host, HttpHandler handler)
+            throws IOException, GeneralSecurityException {
         Path key = folder.resolve("key.pem");
         Path chain = folder.resolve("chain.pem");
         Authority.create(folder.resolve("ca"), "test").issueServer(List.of(host), key, chain);
@@ -74,18 +75,18 @@ final class OwnWeb implements AutoCloseable {
         return Pem.certificates(Files.readString(file), file.toString());
     }
 
-    static void answer(HttpExchange exchange, int status, byte[] body) throws IOException {
+    public static void answer(HttpExchange exchange, int status, byte[] body) throws IOException {
         try (exchange) {
             exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
             exchange.getResponseBody().write(body);
         }
     }
 
-    InetSocketAddress address() {
+    public InetSocketAddress address() {
         return server.getAddress();
     }
 
-    int port() {
+    public int port() {
         return address().getPort();
     }
 

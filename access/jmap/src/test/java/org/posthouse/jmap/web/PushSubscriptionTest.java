@@ -46,11 +46,11 @@ class PushSubscriptionTest {
             "BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4",
             "BTBZMqHH6r4Tts7J_aSIgg");
 
-    private static final WebFixture WEB = WebClient.WEB;
+    private static final WebFixture WEB = SharedWeb.WEB;
 
     private final BlockingQueue<Push> pushes = new LinkedBlockingQueue<>();
     private final BlockingQueue<Integer> refusals = new LinkedBlockingQueue<>();
-    private final WebClient client = WebClient.create();
+    private final WebClient client = WebClient.of(WEB);
     private OwnWeb service;
     private String url;
 

@@ -1,6 +1,7 @@
 package org.posthouse.jmap.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.posthouse.jmap.web.SharedWeb.WEB;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -18,8 +19,8 @@ class TokenAccessTest {
     private static final String ALLOW_ORIGIN = "Access-Control-Allow-Origin";
     private static final String OTHER_SITE = "https://other.example";
 
-    private final WebClient client = WebClient.create();
-    private final FixtureCluster cluster = WebClient.WEB.cluster;
+    private final WebClient client = WebClient.of(WEB);
+    private final FixtureCluster cluster = WEB.cluster;
 
     private WebClient withAppPassword(String name) {
         String password = RandomSecrets.typable();
@@ -57,7 +58,7 @@ class TokenAccessTest {
                 .proxy(HttpClient.Builder.NO_PROXY)
                 .localAddress(InetAddress.ofLiteral("127.0.0.52"))
                 .build()) {
-            var guesser = new WebClient(http, client.user(), List.of());
+            var guesser = new WebClient(client.web(), http, client.user(), List.of());
             List<Integer> answers = Stream.of(
                             FixtureCluster.PASSWORD,
                             RandomSecrets.typable(),
@@ -76,7 +77,7 @@ class TokenAccessTest {
 
     @Test
     void otherSitesMayUseTokensButNeverCookies() throws IOException, InterruptedException {
-        HttpRequest preflight = HttpRequest.newBuilder(WebClient.WEB.uri("/jmap/api"))
+        HttpRequest preflight = HttpRequest.newBuilder(WEB.uri("/jmap/api"))
                 .method("OPTIONS", HttpRequest.BodyPublishers.noBody())
                 .headers("Origin", OTHER_SITE, "Access-Control-Request-Method", "POST")
                 .build();
@@ -94,7 +95,7 @@ class TokenAccessTest {
                     .isEmpty();
         }
 
-        for (WebClient remembered : List.of(client, client.only("Cookie", WebClient.WEB.signIn(client.user())))) {
+        for (WebClient remembered : List.of(client, client.only("Cookie", WEB.signIn(client.user())))) {
             var refused = remembered.with("Origin", OTHER_SITE).get("/jmap/session");
             assertThat(refused.statusCode()).isEqualTo(403);
             assertThat(refused.headers().firstValue(ALLOW_ORIGIN)).isEmpty();

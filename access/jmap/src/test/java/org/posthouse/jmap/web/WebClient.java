@@ -17,14 +17,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.posthouse.testkit.Wait;
 
-/// A client of the shared [WebFixture]. JSON is written with `'` for `"`.
+/// A client of a [WebFixture]. JSON is written with `'` for `"`.
 ///
 /// @param headers of each request: names and values in turn
-record WebClient(HttpClient http, String user, List<String> headers) {
-    static final WebFixture WEB = WebFixture.shared();
-    static final String USING =
+public record WebClient(WebFixture web, HttpClient http, String user, List<String> headers) {
+    public static final String USING =
             "'using':['urn:ietf:params:jmap:core','urn:ietf:params:jmap:mail','urn:ietf:params:jmap:submission']";
-    static final String ECHO = "{" + USING + ",'methodCalls':[['Core/echo',{'a':'ü'},'0']]}";
+    public static final String ECHO = "{" + USING + ",'methodCalls':[['Core/echo',{'a':'ü'},'0']]}";
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final HttpClient HERE = from(InetAddress.getLoopbackAddress());
@@ -38,79 +37,82 @@ record WebClient(HttpClient http, String user, List<String> headers) {
                 .build();
     }
 
-    /// Of a new user.
-    static WebClient create() {
-        return new WebClient(HERE, WEB.user(), List.of()).password(FixtureCluster.PASSWORD);
+    /// Returns the client of a new user.
+    public static WebClient of(WebFixture web) {
+        return new WebClient(web, HERE, web.user(), List.of()).password(FixtureCluster.PASSWORD);
     }
 
-    WebClient password(String password) {
+    public WebClient password(String password) {
         return only(
                 "Authorization",
                 "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(UTF_8)));
     }
 
-    WebClient only(String... these) {
-        return new WebClient(http, user, List.of(these));
+    public WebClient only(String... these) {
+        return new WebClient(web, http, user, List.of(these));
     }
 
-    WebClient with(String... more) {
+    public WebClient with(String... more) {
         return new WebClient(
-                http, user, Stream.concat(headers.stream(), Stream.of(more)).toList());
+                web,
+                http,
+                user,
+                Stream.concat(headers.stream(), Stream.of(more)).toList());
     }
 
-    /// One at whose next request the owner is lost.
-    WebClient doomed(WebFixture.Loss loss, long afterBytes) {
-        WEB.doom(loss, afterBytes);
-        return new WebClient(DOOMED, user, headers);
+    /// Returns a client at whose next request the owner is lost.
+    public WebClient doomed(WebFixture.Loss loss, long afterBytes) {
+        web.doom(loss, afterBytes);
+        return new WebClient(web, DOOMED, user, headers);
     }
 
-    HttpResponse<byte[]> get(String target) {
+    public HttpResponse<byte[]> get(String target) {
         return send(request(target), HttpResponse.BodyHandlers.ofByteArray());
     }
 
-    HttpResponse<InputStream> open(String target) {
+    public HttpResponse<InputStream> open(String target) {
         return send(request(target), HttpResponse.BodyHandlers.ofInputStream());
     }
 
-    HttpResponse<byte[]> post(String target, String type, HttpRequest.BodyPublisher body) {
+    public HttpResponse<byte[]> post(String target, String type, HttpRequest.BodyPublisher body) {
         return send(request(target).header("Content-Type", type).POST(body), HttpResponse.BodyHandlers.ofByteArray());
     }
 
-    HttpResponse<String> dav(String method, String target, String body) {
+    public HttpResponse<String> dav(String method, String target, String body) {
         return send(
                 request(target).method(method, HttpRequest.BodyPublishers.ofString(body)),
                 HttpResponse.BodyHandlers.ofString());
     }
 
-    HttpResponse<byte[]> api(String request) {
+    public HttpResponse<byte[]> api(String request) {
         return post("/jmap/api", "application/json", HttpRequest.BodyPublishers.ofString(request.replace('\'', '"')));
     }
 
-    /// The arguments of the answer to one call in the user's own account.
-    JsonNode call(String method, String arguments) {
+    /// Returns the arguments of the answer to one call in the user's own account.
+    public JsonNode call(String method, String arguments) {
         return json(api("{%s,'methodCalls':[['%s',{'accountId':'%s',%s},'0']]}"
                         .formatted(USING, method, account(), arguments)))
                 .at("/methodResponses/0/1");
     }
 
-    String account() {
-        return json(new WebClient(HERE, user, headers).get("/jmap/session"))
+    public String account() {
+        return json(new WebClient(web, HERE, user, headers).get("/jmap/session"))
                 .at("/primaryAccounts/urn:ietf:params:jmap:mail")
                 .asText();
     }
 
     /// @return the blob's id
-    String upload(byte[] bytes) {
+    public String upload(byte[] bytes) {
         var answer = post("/jmap/upload/" + account(), "a/b", HttpRequest.BodyPublishers.ofByteArray(bytes));
         assertThat(answer.statusCode()).as(new String(answer.body(), UTF_8)).isEqualTo(201);
         return json(answer).path("blobId").asText();
     }
 
-    static JsonNode json(HttpResponse<byte[]> response) {
+    public static JsonNode json(HttpResponse<byte[]> response) {
         return json(new String(response.body(), UTF_8));
     }
 
-    static JsonNode json(String text) {
+    public static JsonNode json(String text) {
         try {
             return JSON.readTree(text);
         } catch (IOException e) {
@@ -119,7 +121,7 @@ record WebClient(HttpClient http, String user, List<String> headers) {
     }
 
     private HttpRequest.Builder request(String target) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(WEB.uri(target)).timeout(Wait.PATIENCE);
+        HttpRequest.Builder request = HttpRequest.newBuilder(web.uri(target)).timeout(Wait.PATIENCE);
         return headers.isEmpty() ? request : request.headers(headers.toArray(String[]::new));
     }
 

@@ -1,13 +1,8 @@
 package org.posthouse.jmap.web;
 
-import org.posthouse.webmail.AccountApi;
-import org.posthouse.webmail.CollectionRoutes;
-import org.posthouse.webmail.MailCookie;
-import org.posthouse.webmail.RuleRoutes;
-import org.posthouse.webmail.WebmailPages;
-import org.posthouse.webmail.FixtureImages;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.helidon.webserver.http.HttpService;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -27,9 +22,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.OpenEpoch;
 import org.posthouse.cluster.Route;
+import org.posthouse.dav.CalendarLinkRoute;
 import org.posthouse.dav.Dav;
 import org.posthouse.directory.DirectoryService;
 import org.posthouse.frontend.HttpRelay;
@@ -37,7 +32,6 @@ import org.posthouse.frontend.JmapRelay;
 import org.posthouse.frontend.Routes;
 import org.posthouse.fulltext.FullText;
 import org.posthouse.http.HttpServer;
-import org.posthouse.http.Problem;
 import org.posthouse.http.WebmailSignIn;
 import org.posthouse.jmap.Colleagues;
 import org.posthouse.jmap.Jmap;
@@ -75,11 +69,10 @@ import org.posthouse.scheduling.IncomingInvitations;
 import org.posthouse.scheduling.People;
 import org.posthouse.scheduling.ServerCalls;
 import org.posthouse.testkit.Wait;
-import org.posthouse.dav.CalendarLinkRoute;
 import org.posthouse.wire.Listener;
 import org.posthouse.wire.ServiceGate;
 
-/// Webmail without a cluster: a front end's relays on a loopback port, in plain HTTP, and behind real links two
+/// JMAP and DAV without a cluster: a front end's relays on a loopback port, in plain HTTP, and behind real links two
 /// nodes that own one real store in turn. Mail that is sent is delivered to the users here.
 public final class WebFixture implements AutoCloseable {
     /// Only its requests lose their owner, not a stream that an earlier test has left.
@@ -87,11 +80,10 @@ public final class WebFixture implements AutoCloseable {
 
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
     private static final LinkSettings PATIENT = LinkSettings.DEFAULT.withLiveness(Wait.PATIENCE);
-    private static WebFixture shared;
 
     public final FixtureCluster cluster;
     public final StoreService store;
-    final FixturePushes pushes;
+    public final FixturePushes pushes;
     private final CalendarScheduler scheduler;
     public final Sending sending;
     private final Dav dav;
@@ -107,10 +99,7 @@ public final class WebFixture implements AutoCloseable {
     private volatile boolean offered = true;
 
     /// The resource's property `outside-images`.
-    volatile boolean outsideImages = true;
-
-    /// As [RuleRoutes] sees it.
-    volatile int featureLevel = ClusterImage.FEATURE_LEVEL;
+    public volatile boolean outsideImages = true;
 
     /// How an owner is lost.
     public enum Loss {
@@ -123,8 +112,13 @@ public final class WebFixture implements AutoCloseable {
     private record Doom(Loss loss, long afterBytes) {}
 
     /// @param port 0 for any
-    /// @param more routes on the owners
-    public WebFixture(int port, Function<FixtureCluster, List<MailRoutes>> more) throws IOException {
+    /// @param served further routes on every node
+    /// @param more further routes on the owners
+    private WebFixture(
+            int port,
+            Function<FixtureCluster, List<HttpService>> served,
+            Function<FixtureCluster, List<MailRoutes>> more)
+            throws IOException {
         folder = Files.createTempDirectory("webmail");
         cluster = new FixtureCluster();
         var memory = opened(new StoreMemory());
@@ -148,12 +142,9 @@ public final class WebFixture implements AutoCloseable {
                 InstantSource.system());
         dav = new Dav(user -> cluster.user(user).quotaBytes(), scheduler);
         authority = Authority.create(folder.resolve("ca"), "test");
-        HttpServer pages = new HttpServer(List.of(
-                new AccountApi(cluster.access, (_, _, name, _) -> {
-                    throw new Problem(404, "'" + name + "' needs a cluster");
-                }),
-                new WebmailPages(),
-                new CalendarLinkRoute(scheduler.links())));
+        HttpServer pages = new HttpServer(
+                Stream.concat(served.apply(cluster).stream(), Stream.of(new CalendarLinkRoute(scheduler.links())))
+                        .toList());
         var nodes = Map.of("node:n0", node(0, pages, more), "node:n1", node(1, pages, more));
         Links links = opened(new Links(identity("front-end:f1"), new LinkServices(), PATIENT));
         links.peers(nodes);
@@ -190,38 +181,18 @@ public final class WebFixture implements AutoCloseable {
         }
     }
 
-    /// The one that tests share, each with users of its own. It ends with the process.
-    public static synchronized WebFixture shared() {
-        if (shared == null) {
-            shared = forThisProcess(0);
-        }
-        return shared;
-    }
-
-    private static WebFixture forThisProcess(int port) {
+    /// Returns a fixture that ends with the process.
+    public static WebFixture forThisProcess(
+            int port,
+            Function<FixtureCluster, List<HttpService>> pages,
+            Function<FixtureCluster, List<MailRoutes>> more) {
         try {
-            WebFixture fixture = new WebFixture(port, FixtureImages::routes);
+            WebFixture fixture = new WebFixture(port, pages, more);
             Runtime.getRuntime().addShutdownHook(new Thread(fixture::close));
             return fixture;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /// For work on the pages: serves until it is stopped.
-    ///
-    /// @param arguments the port, then files of messages for ann's inbox
-    public static void main(String[] arguments) throws IOException, InterruptedException {
-        WebFixture fixture = forThisProcess(arguments.length == 0 ? 0 : Integer.parseInt(arguments[0]));
-        String ann = fixture.cluster.addUser("ann");
-        String bob = fixture.cluster.addUser("bob");
-        for (String file : Stream.of(arguments).skip(1).toList()) {
-            fixture.add(ann, Files.readAllBytes(Path.of(file)));
-        }
-        System.out.printf(
-                "%s for %s and %s, password '%s'; ann's cookie: %s%n",
-                fixture.uri("/mail/"), ann, bob, FixtureCluster.PASSWORD, fixture.signIn(ann));
-        Thread.currentThread().join();
     }
 
     private <T extends AutoCloseable> T opened(T one) {
@@ -252,14 +223,10 @@ public final class WebFixture implements AutoCloseable {
                 return offered && epoch.get() % 2 == number ? Optional.of(served) : Optional.empty();
             }
         };
-        var rules = new RuleRoutes(cluster.access.webmail(), () -> featureLevel, InstantSource.system());
-        var collections = new CollectionRoutes(cluster::image, InstantSource.system());
-        JmapService jmap = new JmapService(servers, cluster.access.webmail(), () -> Stream.concat(
-                        Stream.of(rules, collections), more.apply(cluster).stream())
-                .toList());
+        JmapService jmap = new JmapService(servers, cluster.access.webmail(), () -> more.apply(cluster));
         LinkServices services = new LinkServices();
         new DirectoryService(cluster.directory, cluster.guard).calls().forEach(offer -> offer.register(services));
-        services.register(JmapRelay.SESSION, LinkServices::everyone, jmap);
+        jmap.sessionCall().register(services);
         services.register(JmapRelay.KIND, LinkServices::everyone, new LinkService() {
             @Override
             public void stream(Link from, LinkStream stream) throws IOException {
@@ -355,7 +322,7 @@ public final class WebFixture implements AutoCloseable {
     /// Opens a session, and returns its cookie as a browser sends it.
     public String signIn(String user) throws IOException {
         var browser = new WebmailSignIn.Browser(LOOPBACK, "", false);
-        return MailCookie.NAME + "="
+        return WebmailSignIn.COOKIE + "="
                 + cluster.access
                         .webmail()
                         .withPassword(user, FixtureCluster.PASSWORD, browser)
@@ -367,7 +334,6 @@ public final class WebFixture implements AutoCloseable {
         add(user, message.getBytes(UTF_8));
     }
 
-    /// The same.
     public void add(String user, byte[] message) {
         var stamp = new Action.Stamp(System.currentTimeMillis() / 1000, 0);
         var one = new Action.NewMessage(new NewBody.Inline(message), Flags.NONE, stamp);

@@ -22,19 +22,11 @@ import org.posthouse.imap.Sharing;
 import org.posthouse.login.LoginThrottle;
 import org.posthouse.login.Sasl.Credentials;
 import org.posthouse.login.Secret;
-import org.posthouse.mailstore.Gate;
 import org.posthouse.mailstore.Processors;
-import org.posthouse.mailstore.StorageGroup;
-import org.posthouse.mailstore.StoreService;
-import org.posthouse.mailstore.StoreSettings;
-import org.posthouse.mailstore.index.StoreMemory;
-import org.posthouse.replication.LocalLog;
-import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.NodeSetup;
 import org.posthouse.session.Login;
+import org.posthouse.session.ScratchMailbox;
 import org.posthouse.session.ScriptedSession;
-import org.posthouse.jmap.web.JmapRehearsal;
-import org.posthouse.jmap.web.JmapService;
 import org.posthouse.wire.CipherSpeed;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,8 +34,8 @@ import org.slf4j.LoggerFactory;
 /// Does once what an owner does when it takes over, in a mailbox that is thrown away. A node may stand by for months
 /// and then have thousands of sessions at once; code that has never run is ten times slower, just when everybody waits.
 public final class WarmUp {
-    private static final String NAME = "warm-up"; // of the folder and whatever else needs a name
-    private static final String USER = NAME + "@example.org";
+    private static final String NAME = ScratchMailbox.NAME; // of the folder and whatever else needs a name
+    private static final String USER = ScratchMailbox.USER;
     private static final long AFTER_SECONDS = Long.getLong("posthouse.warm-up.after", 15);
     private static final long APART_SECONDS = 3;
     private static final Duration PAUSE = Duration.ofSeconds(3);
@@ -101,25 +93,6 @@ public final class WarmUp {
         new PasswordVerifier(System::nanoTime, new SecureRandom()).waste(NAME);
     }
 
-    /// The same for JMAP, when it is first used in the cluster: many never do.
-    static void web(NodeSetup setup, JmapService service) {
-        Thread.ofPlatform().daemon().name(NAME).start(() -> {
-            long begun = System.nanoTime();
-            try {
-                runWeb(setup.folder().resolve(NAME), service);
-                checkPassword();
-                LOG.info("JMAP is warmed up, after {} ms", (System.nanoTime() - begun) / 1_000_000);
-            } catch (IOException | RuntimeException e) {
-                LOG.warn("JMAP could not warm up: the first failover to {} will take longer", setup.name(), e);
-            }
-        });
-    }
-
-    /// As [#run].
-    static void runWeb(Path folder, JmapService service) throws IOException {
-        inScratchStore(folder, login -> JmapRehearsal.run(service, login));
-    }
-
     /// @param folder for the mailbox; what is in it is deleted, before and after
     /// @throws IOException if it cannot be written to, or a session did not come to its end
     public static void run(Path folder) throws IOException {
@@ -128,7 +101,7 @@ public final class WarmUp {
 
     /// @param tookOver ends it early: a real failover needs the processor
     static void run(Path folder, BooleanSupplier tookOver) throws IOException {
-        inScratchStore(folder, login -> {
+        ScratchMailbox.use(folder, login -> {
             LoginThrottle throttle = new LoginThrottle(LoginThrottle.Limits.DEFAULT, System::nanoTime);
             ImapServer server = new ImapServer(
                     new ImapSettings(NAME, true, ImapLimits.DEFAULT, _ -> 0, Sharing.UNCHECKED, throttle));
@@ -136,32 +109,6 @@ public final class WarmUp {
                 session(server, login);
             }
         });
-    }
-
-    private interface Exercise {
-        void run(Login login) throws IOException;
-    }
-
-    /// One at a time, since they have the same folder.
-    private static synchronized void inScratchStore(Path folder, Exercise exercise) throws IOException {
-        ClusterFolder.delete(folder); // of a process that was killed
-        try (StoreMemory memory = new StoreMemory();
-                StorageGroup group = new StorageGroup(folder, memory, StoreSettings.defaults(), new Gate(NAME))) {
-            StoreService store = StoreService.openAlone(group, new LocalLog(group));
-            exercise.run(new Login() {
-                @Override
-                public Outcome logIn(Attempt attempt) {
-                    return goOn(USER);
-                }
-
-                @Override
-                public Outcome goOn(String user) {
-                    return new Serve(user, store);
-                }
-            });
-        } finally {
-            ClusterFolder.delete(folder);
-        }
     }
 
     /// One whose owner is lost after each answer.

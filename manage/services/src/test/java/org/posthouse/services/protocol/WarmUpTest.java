@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.posthouse.jmap.web.JmapService;
 
 class WarmUpTest {
     @TempDir
@@ -38,12 +36,5 @@ class WarmUpTest {
         assertThat(pauses).hasValue(0);
         WarmUp.awaitTurn(() -> false, () -> true, pauses::incrementAndGet);
         assertThat(pauses).hasValue(40);
-    }
-
-    @Test
-    void soDoJmapRequests() throws Exception {
-        // A rehearsal needs neither virtual servers nor browsers' sessions.
-        WarmUp.runWeb(dir.resolve("warm-up"), new JmapService(null, null, List::of));
-        assertThat(dir).isEmptyDirectory();
     }
 }

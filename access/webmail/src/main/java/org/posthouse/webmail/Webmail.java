@@ -1,0 +1,33 @@
+package org.posthouse.webmail;
+
+import io.helidon.webserver.http.HttpService;
+import java.time.InstantSource;
+import java.util.List;
+import org.posthouse.dns.MailDns;
+import org.posthouse.feature.LocalNode;
+import org.posthouse.http.OwnOperations;
+import org.posthouse.http.WebAccess;
+import org.posthouse.jmap.web.MailRoutes;
+
+/// Lists webmail's routes.
+public final class Webmail {
+    private Webmail() {}
+
+    /// Returns the routes that any node serves.
+    public static HttpService pages(WebAccess access, OwnOperations operations) {
+        return rules -> {
+            new AccountApi(access, operations).routing(rules);
+            new WebmailPages().routing(rules);
+        };
+    }
+
+    /// Returns the routes that the owner of a user's mail serves beside those of JMAP.
+    public static List<MailRoutes> ownerRoutes(LocalNode node, WebAccess access, MailDns dns) {
+        InstantSource clock = node.clock().stamps();
+        return List.of(
+                new LabelRoutes(),
+                new HtmlRoutes(access::signingKey, new ImageFetcher(dns)),
+                new CollectionRoutes(node::image, clock),
+                new RuleRoutes(access.webmail(), () -> node.image().featureLevel(), clock));
+    }
+}
