@@ -3,8 +3,10 @@ package org.posthouse.app;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import org.posthouse.delivery.trace.TraceKeeper;
 import org.posthouse.frontend.FrontEnd;
 import org.posthouse.frontend.FrontEndSettings;
 import org.posthouse.imap.Capabilities;
@@ -12,6 +14,7 @@ import org.posthouse.imap.ImapAccess;
 import org.posthouse.imap.ImapLimits;
 import org.posthouse.imap.ImapSettings;
 import org.posthouse.imap.Sharing;
+import org.posthouse.jobs.Background;
 import org.posthouse.link.ClockKeeper;
 import org.posthouse.link.PeerIdentity;
 import org.posthouse.link.Renewal;
@@ -19,7 +22,6 @@ import org.posthouse.link.TrustService;
 import org.posthouse.login.AccessFile;
 import org.posthouse.login.LoginThrottle;
 import org.posthouse.services.FrontEndCertificates;
-import org.posthouse.services.flow.TraceKeeper;
 import org.posthouse.services.health.Readings;
 import org.posthouse.services.machine.FrontEndSetup;
 import org.posthouse.services.machine.SameMachine;
@@ -52,7 +54,7 @@ public final class FrontEndProcess {
         FrontEnd frontEnd = start(setup);
         clock.start(frontEnd::nodes);
         FrontEndCertificates.start(setup, frontEnd);
-        new TraceKeeper(setup.name(), Optional.empty(), frontEnd::nodes).start();
+        new TraceKeeper(setup.name(), Optional.empty(), frontEnd::nodes, Background.system(), new Random()).start();
         if (besideNode) {
             LOG.info("This front end may share a node's machine; its clients reconnect if that machine is lost.");
         } else {

@@ -32,8 +32,8 @@ import org.posthouse.monitoring.Monitoring;
 import org.posthouse.operations.catalog.ServedOperations;
 import org.posthouse.scheduling.share.CalendarLinks;
 import org.posthouse.services.ServingNode;
-import org.posthouse.services.flow.NameServers;
 import org.posthouse.services.machine.ClusterFolder;
+import org.posthouse.transport.node.NameServers;
 import org.posthouse.webmail.Webmail;
 import org.posthouse.wire.TrustedClock;
 

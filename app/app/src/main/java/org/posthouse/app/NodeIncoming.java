@@ -8,14 +8,13 @@ import java.util.concurrent.CompletableFuture;
 import org.posthouse.backup.RestoreGate;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.MailSettings;
+import org.posthouse.feature.ImageCache;
 import org.posthouse.link.Link;
 import org.posthouse.services.AgentCluster;
-import org.posthouse.services.flow.ImageCache;
-import org.posthouse.services.flow.NameServers;
-import org.posthouse.services.protocol.TransportType;
 import org.posthouse.smtp.IncomingChecks;
 import org.posthouse.smtp.IncomingPolicy;
-import org.posthouse.transport.reports.DmarcReport;
+import org.posthouse.transport.node.NameServers;
+import org.posthouse.transport.node.TransportType;
 
 /// The cluster as the checks of incoming mail see it on a node.
 final class NodeIncoming implements IncomingChecks.Cluster {
@@ -63,8 +62,6 @@ final class NodeIncoming implements IncomingChecks.Cluster {
 
     @Override
     public void count(String virtualServer, String domain, String row) {
-        transports.join().transport(virtualServer).ifPresent(transport -> transport
-                .reports()
-                .count(DmarcReport.NAME, domain, row, 1));
+        transports.join().countDmarc(virtualServer, domain, row);
     }
 }

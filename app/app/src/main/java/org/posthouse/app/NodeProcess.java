@@ -24,7 +24,6 @@ import org.posthouse.backup.RestoreGate;
 import org.posthouse.cluster.Certificates;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.ResourceType;
-import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.compliance.ComplianceFeature;
@@ -42,7 +41,8 @@ import org.posthouse.delivery.intake.DeliverySteps;
 import org.posthouse.delivery.rules.ScriptCalls;
 import org.posthouse.delivery.rules.SieveRules;
 import org.posthouse.delivery.rules.VacationReplies;
-import org.posthouse.delivery.scanning.ServerScanner;
+import org.posthouse.delivery.trace.TraceKeeper;
+import org.posthouse.delivery.trace.TraceService;
 import org.posthouse.directory.Directory;
 import org.posthouse.directory.DirectoryService;
 import org.posthouse.directory.KeyFileTokens;
@@ -68,7 +68,6 @@ import org.posthouse.imap.Sharing;
 import org.posthouse.jmap.web.WebSending;
 import org.posthouse.jmap.web.WebType;
 import org.posthouse.link.ClockKeeper;
-import org.posthouse.link.Link;
 import org.posthouse.link.LinkServices;
 import org.posthouse.link.LinkSettings;
 import org.posthouse.link.PeerIdentity;
@@ -97,13 +96,7 @@ import org.posthouse.services.NodeCertificates;
 import org.posthouse.services.ServingNode;
 import org.posthouse.services.SessionsService;
 import org.posthouse.services.UpgradeService;
-import org.posthouse.services.flow.DkimKeys;
-import org.posthouse.services.flow.OutgoingWay;
-import org.posthouse.services.flow.ProbeService;
-import org.posthouse.services.flow.QueueService;
-import org.posthouse.services.flow.SigningKeys;
-import org.posthouse.services.flow.TraceKeeper;
-import org.posthouse.services.flow.TraceService;
+import org.posthouse.services.checks.ProbeCall;
 import org.posthouse.services.health.AlertChannels;
 import org.posthouse.services.health.NodeMonitoring;
 import org.posthouse.services.health.Readings;
@@ -112,7 +105,6 @@ import org.posthouse.services.machine.SameMachine;
 import org.posthouse.services.machine.SystemdNotify;
 import org.posthouse.services.protocol.NewsType;
 import org.posthouse.services.protocol.NodeFeeds;
-import org.posthouse.services.protocol.TransportType;
 import org.posthouse.services.protocol.WarmUp;
 import org.posthouse.services.store.NodeBackups;
 import org.posthouse.session.ClientAccess;
@@ -129,10 +121,14 @@ import org.posthouse.smtp.IncomingChecks;
 import org.posthouse.smtp.IncomingService;
 import org.posthouse.smtp.SmtpType;
 import org.posthouse.transport.DirectMail;
-import org.posthouse.transport.Egress;
-import org.posthouse.transport.HostPermits;
 import org.posthouse.transport.Probe;
 import org.posthouse.transport.Ways;
+import org.posthouse.transport.node.NodeEgress;
+import org.posthouse.transport.node.NodeWays;
+import org.posthouse.transport.node.OutgoingWay;
+import org.posthouse.transport.node.TransportType;
+import org.posthouse.transport.signing.DkimKeys;
+import org.posthouse.transport.signing.SigningKeys;
 import org.posthouse.webmail.Webmail;
 import org.posthouse.wire.TlsIdentity;
 import org.posthouse.wire.TrustedClock;
@@ -236,7 +232,7 @@ public final class NodeProcess {
         clock.start(started.links()::standing);
         certificates.start(listen());
         monitoring.start();
-        new TraceKeeper(setup.name(), Optional.of(trace), cluster::links).start();
+        new TraceKeeper(setup.name(), Optional.of(trace), node::peers, node.background(), node.random()).start();
         return started;
     }
 
@@ -246,8 +242,9 @@ public final class NodeProcess {
         Renewal.beforeStart(tls, setup.authority());
         AccessFile access = AccessFile.ofNode(own);
         Secrets secrets = features.add(new Secrets(node));
-        Egress egress = NodeEgress.of(setup, agent);
-        OutgoingWay way = new OutgoingWay(setup, this::image, secrets);
+        NodeEgress egress = features.add(
+                new NodeEgress(node, secrets, setup.trial(), () -> agent.join().exits()));
+        OutgoingWay way = egress.way();
         PasswordVerifier hashes = new PasswordVerifier(System::nanoTime, new SecureRandom());
         NodeProviders providers = features.add(new NodeProviders(node, secrets, hashes, KeyFileTokens.of(access, own)));
         NodeImports imports = features.add(new NodeImports(node, secrets, hashes, this::hasSessions));
@@ -276,45 +273,40 @@ public final class NodeProcess {
                 checks,
                 steps,
                 scanners::forDelivery));
-        DkimKeys keys = new DkimKeys(own.resolve("dkim"));
+        DkimKeys keys = features.add(new DkimKeys(own.resolve("dkim"), node::peers));
         SigningKeys signing = new SigningKeys(node, secrets, keys);
-        TransportType transport =
-                new TransportType(book, directory.redirects(), ways(), way, signing, egress, quarantines::takeReply);
+        TransportType transport = features.add(
+                new TransportType(node, book, directory.redirects(), ways(), egress, signing, quarantines::takeReply));
         transports.complete(transport);
         features.add(new SieveRules(
                 steps.outgoing(), node::image, () -> book, node.clock().stamps().withZone(ZoneId.systemDefault())));
         features.add(new VacationReplies(
                 steps.outgoing(), () -> node.image().directory(), node.clock().stamps()));
         PeerIdentity identity = PeerIdentity.load(tls);
-        NodeFeeds feeds = new NodeFeeds(this::image, secrets, way, egress.dialer(), scanners);
+        NodeFeeds feeds = new NodeFeeds(this::image, secrets, way, egress, scanners);
         features.add(new NewsType(node, clients, book, stores, feeds));
         Audit audit = AuditService.log(node);
         NodeAccess signIns = new NodeAccess(node, audit, directory, secrets, access);
         WebType web = web(clients, signIns.access().web());
         services(directory, guard, transport);
-        services.register(DkimKeys.KIND, LinkServices::nodesAndOperators, keys);
         incoming.register(services);
-        services.register(HostPermits.KIND, LinkServices::nodes, egress.permits());
+        features.add(new ProbeCall(node, setup, listen(), egress, signing));
         more.apply(node).forEach(features::add);
         features.add(new ComplianceFeature(node, imap::texts));
         features.offerCalls(services);
-        NodeAgent started = NodeAgent.start(settings(identity, services), types(transport));
+        NodeAgent started = NodeAgent.start(settings(identity, services), types());
         agent.complete(started);
         AuditService.start(audit, started, services);
-        started.beforeLeaving(transport::beforeMove);
+        started.beforeLeaving(features::beforeLeaving);
         startOperatorServices(services, started);
         new NodeBackups(node, started, secrets, keys).start(services, own);
         started.testScanningBy(scanners::validate);
-        new ProbeService(setup, started, listen(), way, egress.dialer(), signing::of).register(services);
-        certificates = new NodeCertificates(setup, started, secrets, way, egress.dialer(), shown);
+        certificates = new NodeCertificates(setup, started, secrets, way, egress, shown);
         certificates.register(services, identity);
-        var alerting = AlertChannels.orDirect(egress.dialer());
-        var direct = new DirectMail(
-                () -> image().directory(), directory.redirects(), ways(), way, alerting, signing::of, node.clock());
+        DirectMail direct = transport.direct(AlertChannels.orDirect(egress));
         monitor(services, checks, feeds, new AlertChannels(started, secrets, direct));
         serveHttp(services, identity, web, signIns);
         features.start();
-        keys.learnFrom(() -> started.links().standing());
         Renewal _ = Renewal.start(identity, setup.authority(), started.links()::standing);
         return started;
     }
@@ -384,13 +376,10 @@ public final class NodeProcess {
         monitoring.register(services);
     }
 
-    private List<ResourceType<ServiceContext>> types(TransportType transport) {
+    private List<ResourceType<ServiceContext>> types() {
         Path own = setup.folder();
         List<ResourceType<ServiceContext>> types = new ArrayList<>(List.of(
-                transport,
-                new SystemAttendant(),
-                new GenericService(own.resolve("log"), own.resolve("run")),
-                new IpAddress()));
+                new SystemAttendant(), new GenericService(own.resolve("log"), own.resolve("run")), new IpAddress()));
         types.addAll(features.resourceTypes());
         return types;
     }
@@ -416,9 +405,9 @@ public final class NodeProcess {
         return outside.map(Outside::listen).orElse(setup.address());
     }
 
-    private Redirects redirects(Secrets secrets, OutgoingWay way, Egress egress) {
+    private Redirects redirects(Secrets secrets, OutgoingWay way, NodeEgress egress) {
         OldServers old = new OldServers(
-                address -> Probe.unknown(egress.dialer(), way.get(), setup.name(), address),
+                address -> Probe.unknown(egress, way.get(), setup.name(), address),
                 OldServers.PATIENCE,
                 node.clock(),
                 node.background());
@@ -439,34 +428,8 @@ public final class NodeProcess {
     }
 
     private Ways ways() {
-        return new Ways() {
-            @Override
-            public Optional<MailStore> here(String virtualServer) {
-                return smtp.store(virtualServer, false).map(DeliverService.Served::store);
-            }
-
-            @Override
-            public Optional<ServerScanner> scanner(String virtualServer, MailStore store) {
-                return Optional.of(scanners.forDelivery(virtualServer, store));
-            }
-
-            @Override
-            public Quotas quotas() {
-                return NodeProcess.this::quota;
-            }
-
-            @Override
-            public DeliverySteps steps() {
-                return steps;
-            }
-
-            @Override
-            public Optional<Link> owner(String virtualServer) {
-                return Optional.ofNullable(image().virtualServers().get(virtualServer))
-                        .flatMap(VirtualServer::opened)
-                        .flatMap(opened -> agent.join().links().link("node:" + opened.node()));
-            }
-        };
+        return new NodeWays(
+                node, name -> smtp.store(name, false).map(DeliverService.Served::store), scanners::forDelivery, steps);
     }
 
     private void services(Directory directory, LoginGuard guard, TransportType transport) {
@@ -474,7 +437,7 @@ public final class NodeProcess {
         features.add(new PasswordService(node, guard));
         features.add(new UserUpkeep(node));
         users = features.add(new UsageService(node, guard));
-        trace.offer(services);
+        features.add(trace);
         clock.register(services);
         Quotas quotas = this::quota;
         DeliverService deliver = new DeliverService(name -> smtp.store(name, transport.serves(name)), quotas, steps);
@@ -486,7 +449,6 @@ public final class NodeProcess {
         services.register(DeliverService.HEARD, LinkServices::nodesAndFrontEnds, deliver);
         Renewal.offer(setup.authority(), this::notRenewed, node.clock()).register(services);
 
-        services.register(QueueService.KIND, LinkServices::nodesAndOperators, new QueueService(transport::transports));
         services.register(
                 SessionsService.KIND,
                 LinkServices::nodesAndOperators,

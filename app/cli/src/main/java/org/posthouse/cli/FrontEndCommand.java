@@ -14,7 +14,7 @@ import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.Machine;
 import org.posthouse.services.machine.MachineService;
 import org.posthouse.services.machine.OwnAddress;
-import org.posthouse.services.machine.OwnFolder;
+import org.posthouse.wire.OwnFolder;
 import org.posthouse.wire.Rush;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

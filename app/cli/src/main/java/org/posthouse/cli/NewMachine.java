@@ -14,9 +14,9 @@ import org.posthouse.link.CertifiedHosts;
 import org.posthouse.link.Join;
 import org.posthouse.link.JoinToken;
 import org.posthouse.services.machine.Machine;
-import org.posthouse.services.machine.OwnFolder;
 import org.posthouse.services.machine.StandardServer;
-import org.posthouse.services.text.HostNames;
+import org.posthouse.transport.HostNames;
+import org.posthouse.wire.OwnFolder;
 import org.posthouse.wire.TlsIdentity;
 
 /// Fills a machine's folder for a node, as the first of a cluster or by joining one.

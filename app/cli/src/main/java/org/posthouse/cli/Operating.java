@@ -14,7 +14,7 @@ import org.posthouse.link.Links;
 import org.posthouse.link.PeerIdentity;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.services.machine.Machine;
-import org.posthouse.services.machine.OwnFolder;
+import org.posthouse.wire.OwnFolder;
 
 /// Makes a machine one on which commands are given, from the cluster's authority alone: whatever else the machine had
 /// on which the cluster was created may be lost.

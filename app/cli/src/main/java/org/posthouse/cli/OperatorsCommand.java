@@ -12,7 +12,7 @@ import org.posthouse.link.PeerIdentity;
 import org.posthouse.operations.access.OperatorOperations;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.services.machine.Machine;
-import org.posthouse.services.machine.OwnFolder;
+import org.posthouse.wire.OwnFolder;
 import org.posthouse.wire.TlsIdentity;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

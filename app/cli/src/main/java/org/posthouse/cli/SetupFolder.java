@@ -17,8 +17,8 @@ import org.posthouse.replication.Durable;
 import org.posthouse.services.machine.Machine;
 import org.posthouse.services.machine.MachineService;
 import org.posthouse.services.machine.NodeSetup;
-import org.posthouse.services.machine.OwnFolder;
-import org.posthouse.services.text.HostNames;
+import org.posthouse.transport.HostNames;
+import org.posthouse.wire.OwnFolder;
 
 /// Writes the folder of a machine with a node, a front end and an operator. `node.json` comes last, so a setup that
 /// was cut short begins again.

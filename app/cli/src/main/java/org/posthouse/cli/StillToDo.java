@@ -24,14 +24,14 @@ import org.posthouse.operations.flow.DnsReport;
 import org.posthouse.operations.flow.EngineSetup;
 import org.posthouse.operations.flow.NameServerOption;
 import org.posthouse.operations.support.Certified;
-import org.posthouse.services.flow.DnsFinding;
-import org.posthouse.services.flow.MailSite;
-import org.posthouse.services.flow.ProbeService;
+import org.posthouse.services.checks.DnsFinding;
+import org.posthouse.services.checks.MailSite;
+import org.posthouse.services.checks.ProbeCall;
 import org.posthouse.services.machine.Machine;
-import org.posthouse.services.text.HostNames;
 import org.posthouse.support.Report;
 import org.posthouse.support.Rule;
 import org.posthouse.support.Severity;
+import org.posthouse.transport.HostNames;
 
 /// What `setup` ends with: the findings of `domain dns --check` and `validate` that need a person, and closed ports.
 final class StillToDo {
@@ -109,7 +109,7 @@ final class StillToDo {
                 control.newest(),
                 signing.domain(),
                 Optional.empty(),
-                control.call(ProbeService::chains));
+                ProbeCall.chains(control.calls()));
         List<DnsFinding> found = DnsReport.of(dns, signing.domain(), site, signing.signing(), _ -> Optional.empty())
                 .records();
         List<String> faulty = found.stream()
@@ -151,7 +151,7 @@ final class StillToDo {
 
     private void certificate() throws IOException {
         PeerIdentity own = PeerIdentity.load(machine.operatorTls());
-        if (control.call(ProbeService::chains).stream().anyMatch(chain -> own.issued(chain.getFirst()))) {
+        if (ProbeCall.chains(control.calls()).stream().anyMatch(chain -> own.issued(chain.getFirst()))) {
             open.add("Get a certificate that mail programs trust, once DNS is right and port 80 open:"
                     + "\nposthouse certificate request "
                     + machine.frontEndFile().map(Machine.FrontEndFile::hostName).orElse("NAME") + " --agree-tos");

@@ -16,7 +16,7 @@ import org.posthouse.services.machine.Build;
 import org.posthouse.services.machine.DetachedProcesses;
 import org.posthouse.services.machine.Machine;
 import org.posthouse.services.machine.MachineService;
-import org.posthouse.services.machine.OwnFolder;
+import org.posthouse.wire.OwnFolder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -24,8 +24,8 @@ import org.posthouse.operations.Declaration;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.flow.ConnectorOperations;
 import org.posthouse.services.machine.StandardServer;
-import org.posthouse.services.text.HostNames;
 import org.posthouse.services.text.Reports;
+import org.posthouse.transport.HostNames;
 import picocli.CommandLine;
 
 /// From what an operator types to what the cluster says to it.

@@ -21,7 +21,6 @@ import org.posthouse.cluster.change.Command;
 import org.posthouse.frontend.FrontEnd;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.ClusterControl;
-import org.posthouse.services.flow.NameServers;
 import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.SampleCluster;
 import org.posthouse.testkit.FreePorts;
@@ -30,6 +29,7 @@ import org.posthouse.testkit.RefusedException;
 import org.posthouse.testkit.ScriptedNames;
 import org.posthouse.testkit.SmtpClient;
 import org.posthouse.testkit.Wait;
+import org.posthouse.transport.node.NameServers;
 
 /// The checks on a cluster that runs, at a front end and at the virtual server's own port.
 @Timeout(300)

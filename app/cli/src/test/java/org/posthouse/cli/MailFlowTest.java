@@ -35,7 +35,6 @@ import org.posthouse.app.FrontEndProcess;
 import org.posthouse.app.NodeProcess;
 import org.posthouse.frontend.FrontEnd;
 import org.posthouse.operations.client.ClusterControl;
-import org.posthouse.services.flow.OutgoingWay;
 import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.SampleCluster;
 import org.posthouse.support.MailCheck;
@@ -49,6 +48,7 @@ import org.posthouse.testkit.SmtpClient;
 import org.posthouse.testkit.TokenEndpoint;
 import org.posthouse.testkit.Wait;
 import org.posthouse.transport.PortInspection;
+import org.posthouse.transport.node.OutgoingWay;
 import org.posthouse.wire.TlsIdentity;
 
 /// Connectors and keys on a cluster that runs, by an operator's commands, against servers of the test.

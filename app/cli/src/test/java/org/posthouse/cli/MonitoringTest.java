@@ -24,13 +24,13 @@ import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.TransferClient;
-import org.posthouse.services.flow.OutgoingWay;
 import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.SampleCluster;
 import org.posthouse.testkit.ChatService;
 import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.ScriptedServer;
 import org.posthouse.testkit.Wait;
+import org.posthouse.transport.node.OutgoingWay;
 import picocli.CommandLine;
 
 /// Alerts, metrics and undelete on a running node, by an operator's commands.

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.services.machine.DetachedProcesses;
 import org.posthouse.services.machine.Installation;
-import org.posthouse.services.machine.OwnFolder;
 import org.posthouse.testkit.Wait;
+import org.posthouse.wire.OwnFolder;
 import picocli.CommandLine;
 
 /// Other accounts of a machine do not get at mail.

@@ -43,6 +43,7 @@ import org.posthouse.cluster.ResourceTypes;
 import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Command.AddUser;
 import org.posthouse.cluster.change.Event;
+import org.posthouse.delivery.trace.TraceService;
 import org.posthouse.directory.DirectoryClient;
 import org.posthouse.directory.NodeProviders;
 import org.posthouse.feature.secrets.Secrets;
@@ -59,9 +60,6 @@ import org.posthouse.login.Secret;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.services.SessionsService;
-import org.posthouse.services.flow.DkimKeys;
-import org.posthouse.services.flow.QueueService;
-import org.posthouse.services.flow.TraceService;
 import org.posthouse.services.machine.Machine;
 import org.posthouse.session.MailboxLogin;
 import org.posthouse.session.TicketRule;
@@ -70,6 +68,8 @@ import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.RsaKey;
 import org.posthouse.testkit.SmtpClient;
 import org.posthouse.testkit.Wait;
+import org.posthouse.transport.node.QueueCall;
+import org.posthouse.transport.signing.DkimKeys;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 
@@ -310,10 +310,10 @@ class TrustTest {
                 "status",
                 "evidence",
                 Secrets.CALL.name(),
-                DkimKeys.KIND,
-                TraceService.FIND,
+                DkimKeys.CALL.name(),
+                TraceService.FIND.name(),
                 "probe",
-                QueueService.KIND,
+                QueueCall.CALL.name(),
                 NodeProviders.WRONG_PASSWORD.name(),
                 SessionsService.KIND,
                 LoginSuccess.WORD)) {

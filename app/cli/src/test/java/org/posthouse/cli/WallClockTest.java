@@ -32,7 +32,6 @@ class WallClockTest {
             "FileExport",
             "OutsideServer",
             "Samples",
-            "SigningKeys",
             // These read dates that people write.
             "Since",
             "TableDates");

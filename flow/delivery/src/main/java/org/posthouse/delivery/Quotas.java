@@ -1,5 +1,9 @@
 package org.posthouse.delivery;
 
+import java.util.function.Supplier;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.directory.DirectoryImage;
+
 /// How much users may store.
 @FunctionalInterface
 public interface Quotas {
@@ -7,4 +11,13 @@ public interface Quotas {
     ///
     /// @param user canonical address
     long bytesMax(String user);
+
+    /// Returns the quotas that the directory sets.
+    static Quotas in(Supplier<ClusterImage> image) {
+        return user -> {
+            DirectoryImage directory = image.get().directory();
+            DirectoryImage.User known = directory.users().get(directory.currentAddress(user));
+            return known == null ? 0 : known.quotaBytes();
+        };
+    }
 }

@@ -18,6 +18,7 @@ import org.posthouse.cluster.ClientProtocol.Port;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FrontEnds;
 import org.posthouse.cluster.heartbeat.Facts;
+import org.posthouse.feature.FrontEndExit;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.Opening;

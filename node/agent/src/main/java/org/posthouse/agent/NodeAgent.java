@@ -37,6 +37,7 @@ import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.heartbeat.Facts;
 import org.posthouse.cluster.node.NodeView;
 import org.posthouse.cluster.node.ReplicaView;
+import org.posthouse.feature.FrontEndExit;
 import org.posthouse.feature.ServiceContext;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkListener;

@@ -29,4 +29,7 @@ public interface Feature {
 
     /// Runs once the node has started, before the feature's first tick.
     default void start() throws IOException {}
+
+    /// Runs before a planned move takes a virtual server from this node. The move waits for it.
+    default void beforeLeaving(String virtualServer) {}
 }

@@ -47,6 +47,10 @@ public final class Features {
         return all.stream().flatMap(feature -> feature.resourceTypes().stream()).toList();
     }
 
+    public void beforeLeaving(String virtualServer) {
+        all.forEach(feature -> feature.beforeLeaving(virtualServer));
+    }
+
     /// Starts each feature and its ticks, which run until the node stops.
     public void start() throws IOException {
         for (Feature feature : all) {

@@ -7,11 +7,11 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.posthouse.admin.Authorization;
+import org.posthouse.delivery.trace.TraceLine;
 import org.posthouse.http.DeniedException;
 import org.posthouse.quarantine.Listed;
 import org.posthouse.quarantine.QuarantineFilter;
 import org.posthouse.quarantine.QuarantineRequest;
-import org.posthouse.services.flow.TraceLine;
 
 /// Cuts traces and the quarantine down to what [Authorization] allows. A message may have recipients in
 /// several domains.

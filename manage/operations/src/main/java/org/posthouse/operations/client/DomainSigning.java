@@ -12,9 +12,10 @@ import org.posthouse.cluster.flow.DomainKeys;
 import org.posthouse.cluster.flow.MailFlow;
 import org.posthouse.feature.secrets.Keyring;
 import org.posthouse.mailauth.DkimKey;
-import org.posthouse.services.flow.DkimKeys;
-import org.posthouse.services.flow.SigningKeys;
-import org.posthouse.services.text.HostNames;
+import org.posthouse.transport.HostNames;
+import org.posthouse.transport.signing.DkimKeys;
+import org.posthouse.transport.signing.SigningKeys;
+import org.posthouse.wire.TrustedClock;
 
 /// The DKIM keys of a domain, as the command line finds and changes them.
 ///
@@ -26,9 +27,7 @@ public record DomainSigning(ClusterControl control, ClusterImage image, String d
     public static DomainSigning of(ClusterControl control, String typed) throws IOException {
         ClusterImage image = control.image();
         String domain = HostNames.ownInAscii(image, typed);
-        Map<String, String> inFiles = new TreeMap<>();
-        control.callAll(node -> DkimKeys.published(node, domain)).forEach(inFiles::putAll);
-        return new DomainSigning(control, image, domain, inFiles);
+        return new DomainSigning(control, image, domain, DkimKeys.published(control.calls(), domain));
     }
 
     /// Whether every node can read keys in the image.
@@ -82,11 +81,11 @@ public record DomainSigning(ClusterControl control, ClusterImage image, String d
     public List<DomainKeys.Key> make() throws IOException {
         List<String> taken = new ArrayList<>(keys().selectors());
         taken.addAll(inFiles.keySet());
-        return SigningKeys.make(domain, taken, key -> control.seal(Keyring.Purpose.DKIM, key));
+        return SigningKeys.make(domain, taken, TrustedClock.system(), key -> control.seal(Keyring.Purpose.DKIM, key));
     }
 
     private DomainSigning set(DomainKeys keys) throws IOException {
         control.submit(new MailFlowCommand.SetDomainKeys(domain, keys(), keys));
-        return new DomainSigning(control, control.image(), domain, inFiles);
+        return new DomainSigning(control, control.image(), domain, DkimKeys.published(control.calls(), domain));
     }
 }

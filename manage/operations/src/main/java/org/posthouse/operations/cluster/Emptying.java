@@ -1,7 +1,6 @@
 package org.posthouse.operations.cluster;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,9 +23,9 @@ import org.posthouse.mailstore.UserMail;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.client.TransferClient;
-import org.posthouse.services.flow.QueueService;
 import org.posthouse.transport.QueueView;
 import org.posthouse.transport.QueueView.Filter;
+import org.posthouse.transport.node.QueueCall;
 import org.posthouse.wire.LogText;
 
 /// `group empty`: moves all users and folders off a virtual server, and names what stays.
@@ -131,9 +130,9 @@ record Emptying(Invocation call, String name, SpreadOptions options) {
 
     private Optional<String> queued(ClusterImage image) throws IOException {
         var all = new Filter(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
-        List<QueueView.Message> listed = QueueService.read(call.control()
-                        .own(Calls.ownerOf(image, name))
-                        .call(QueueService.list(all, QUEUE_LISTED_MAX), new byte[0], Duration.ofSeconds(30)))
+        List<QueueView.Message> listed = call.control()
+                .calls()
+                .callNode(Calls.ownerOf(image, name), QueueCall.CALL, QueueCall.Request.list(all, QUEUE_LISTED_MAX))
                 .messages();
         long count = listed.stream()
                 .filter(each -> each.virtualServer().equals(name))

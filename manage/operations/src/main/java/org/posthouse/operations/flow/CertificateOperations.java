@@ -37,8 +37,8 @@ import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.client.Failures.UsageException;
 import org.posthouse.operations.client.MonitoringClient;
 import org.posthouse.services.CertificateReport;
-import org.posthouse.services.flow.ZoneRecords;
-import org.posthouse.services.text.HostNames;
+import org.posthouse.services.checks.ZoneRecords;
+import org.posthouse.transport.HostNames;
 import org.posthouse.wire.Pem;
 import org.posthouse.wire.TextFile;
 

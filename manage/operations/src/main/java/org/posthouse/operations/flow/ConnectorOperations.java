@@ -38,11 +38,11 @@ import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.client.Failures.UsageException;
-import org.posthouse.services.flow.ProbeService;
-import org.posthouse.services.text.HostNames;
+import org.posthouse.services.checks.ProbeCall;
 import org.posthouse.services.text.TextTable;
 import org.posthouse.transport.ConnectorCheck;
 import org.posthouse.transport.ConnectorCheck.Check;
+import org.posthouse.transport.HostNames;
 import org.posthouse.transport.Probe;
 import org.posthouse.wire.LogText;
 
@@ -439,11 +439,11 @@ public final class ConnectorOperations {
                 throw new UsageException("specify the --domain whose MX to test");
             }
             Optional<ConnectorCheck.Request> request = mail.request(image, connector, to);
-            List<Probe.Step> steps = control.call(node -> ProbeService.test(node, connector.name(), to));
+            List<Probe.Step> steps = ProbeCall.test(control.calls(), connector.name(), to);
             boolean ok = steps.stream().anyMatch(Probe.Step::ok);
             List<Check> checks = new ArrayList<>();
             if (ok && request.isPresent()) {
-                checks.addAll(control.call(node -> ProbeService.check(node, connector.name(), request.get())));
+                checks.addAll(ProbeCall.check(control.calls(), connector.name(), request.get()));
                 ok = checks.stream().noneMatch(check -> check.result().equals(Check.FAILED));
             }
             connector.warning().ifPresent(risk -> checks.add(new Check(Check.WARNING, risk)));

@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.posthouse.dns.MailDns;
 import org.posthouse.mail.Refusals;
-import org.posthouse.services.flow.DnsFinding;
-import org.posthouse.services.flow.DnsFinding.State;
-import org.posthouse.services.flow.MailSite;
-import org.posthouse.services.flow.SendingChecks;
+import org.posthouse.services.checks.DnsFinding;
+import org.posthouse.services.checks.DnsFinding.State;
+import org.posthouse.services.checks.MailSite;
+import org.posthouse.services.checks.SendingChecks;
 
 /// What `domain dns --check` says.
 ///

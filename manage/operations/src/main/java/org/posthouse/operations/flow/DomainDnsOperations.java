@@ -28,17 +28,18 @@ import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.DomainSigning;
 import org.posthouse.operations.client.Failures;
-import org.posthouse.services.flow.DkimKeys;
-import org.posthouse.services.flow.DnsFinding;
-import org.posthouse.services.flow.MailSite;
-import org.posthouse.services.flow.ProbeService;
-import org.posthouse.services.flow.SendingChecks;
-import org.posthouse.services.flow.SigningKeys;
-import org.posthouse.services.flow.ZoneRecords;
+import org.posthouse.services.checks.DnsFinding;
+import org.posthouse.services.checks.MailSite;
+import org.posthouse.services.checks.ProbeCall;
+import org.posthouse.services.checks.SendingChecks;
+import org.posthouse.services.checks.ZoneRecords;
 import org.posthouse.services.machine.Installation;
-import org.posthouse.services.text.HostNames;
+import org.posthouse.transport.HostNames;
 import org.posthouse.transport.PortInspection;
 import org.posthouse.transport.WayOut;
+import org.posthouse.transport.signing.DkimKeys;
+import org.posthouse.transport.signing.SigningKeys;
+import org.posthouse.wire.TrustedClock;
 
 @Topic(name = "domain")
 public final class DomainDnsOperations {
@@ -110,7 +111,7 @@ public final class DomainDnsOperations {
 
         private static List<List<X509Certificate>> chains(Invocation call) {
             try {
-                return call.control().call(ProbeService::chains);
+                return ProbeCall.chains(call.control().calls());
             } catch (IOException e) {
                 call.tell("; Cannot read the certificates: " + e.getMessage());
                 return List.of();
@@ -182,16 +183,13 @@ public final class DomainDnsOperations {
 
         /// During an upgrade, as earlier releases do it. A node that is away gets it later, from another.
         private static void giveFile(DomainSigning signing) throws IOException {
-            DkimKey key = DkimKey.make(signing.domain(), SigningKeys.selectorOfToday());
+            DkimKey key = DkimKey.make(signing.domain(), SigningKeys.selectorOfToday(TrustedClock.system()));
             if (signing.inFiles().containsKey(key.selector())) {
                 throw Failures.of(
                         ProblemType.ALREADY_EXISTS,
                         "a key was already created today: 'posthouse domain dns " + key.domain() + "'");
             }
-            signing.control().callAll(node -> {
-                DkimKeys.give(node, key);
-                return node;
-            });
+            var _ = signing.control().calls().callAll(DkimKeys.CALL, DkimKeys.Request.add(key));
         }
     }
 

@@ -29,8 +29,8 @@ import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.DomainSigning;
 import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.cluster.Assignment;
-import org.posthouse.services.text.HostNames;
 import org.posthouse.services.text.TextTable;
+import org.posthouse.transport.HostNames;
 
 @Topic(name = "domain", help = "Manage mail domains, their DNS records and DKIM keys.")
 public final class DomainOperations {

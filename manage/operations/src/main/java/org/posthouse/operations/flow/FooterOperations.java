@@ -25,9 +25,9 @@ import org.posthouse.operations.Op;
 import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.Failures;
-import org.posthouse.services.text.HostNames;
 import org.posthouse.services.text.TextTable;
 import org.posthouse.transport.DomainFooter;
+import org.posthouse.transport.HostNames;
 import org.posthouse.wire.LogText;
 import org.posthouse.wire.TextFile;
 

@@ -10,8 +10,8 @@ import org.posthouse.cluster.MailSettings;
 import org.posthouse.dns.DnsClient;
 import org.posthouse.dns.MailDns;
 import org.posthouse.operations.Arg;
-import org.posthouse.services.flow.NameServers;
 import org.posthouse.services.machine.Installation;
+import org.posthouse.transport.node.NameServers;
 
 /// `--name-server`, for commands that look at what DNS has of the cluster.
 public record NameServerOption(

@@ -15,7 +15,6 @@ import java.util.TreeSet;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.http.ProblemType;
-import org.posthouse.link.Opening;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.DoneCount;
 import org.posthouse.operations.Invocation;
@@ -25,16 +24,15 @@ import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.client.Failures.UsageException;
-import org.posthouse.services.flow.QueueService;
 import org.posthouse.services.text.TextTable;
 import org.posthouse.transport.QueueView;
 import org.posthouse.transport.QueueView.Filter;
 import org.posthouse.transport.QueueView.Order;
+import org.posthouse.transport.node.QueueCall;
 import org.posthouse.wire.LogText;
 
 @Topic(name = "queue", help = "Manage the outgoing mail queue.")
 public final class QueueOperations {
-    private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final int ID_CHARS = 12;
 
     record Which(
@@ -179,15 +177,15 @@ public final class QueueOperations {
         if (which.filter().equals(Filter.ALL) && order != Order.RETRY) {
             throw new UsageException("specify an ID, --sender, --recipient or --destination");
         }
-        int count = ask(call, QueueService.order(which.filter(), order)).stream()
-                .mapToInt(QueueService.Said::count)
+        int count = ask(call, QueueCall.Request.order(which.filter(), order)).stream()
+                .mapToInt(QueueCall.Result::count)
                 .sum();
         String said = count == 0 ? "No such message waits" : count + (count == 1 ? " message " : " messages ") + done;
         return new DoneCount(count > 0, said, count);
     }
 
     private static List<QueueView.Message> found(Invocation call, Filter filter, int max) throws IOException {
-        return ask(call, QueueService.list(filter, max)).stream()
+        return ask(call, QueueCall.Request.list(filter, max)).stream()
                 .flatMap(said -> said.messages().stream())
                 .sorted(Comparator.comparingLong(QueueView.Message::enteredMillis))
                 .limit(max)
@@ -195,17 +193,17 @@ public final class QueueOperations {
     }
 
     /// Each node that owns a virtual server knows its queue.
-    private static List<QueueService.Said> ask(Invocation call, Opening question) throws IOException {
+    private static List<QueueCall.Result> ask(Invocation call, QueueCall.Request question) throws IOException {
         ClusterControl control = call.control();
         ClusterImage image = call.image();
         TreeSet<String> owners = new TreeSet<>();
         for (VirtualServer server : image.virtualServers().values()) {
             server.opened().ifPresent(opened -> owners.add(opened.node()));
         }
-        List<QueueService.Said> answers = new ArrayList<>();
+        List<QueueCall.Result> answers = new ArrayList<>();
         for (String node : owners) {
             try {
-                answers.add(QueueService.read(control.own(node).call(question, new byte[0], DEADLINE)));
+                answers.add(control.calls().callNode(node, QueueCall.CALL, question));
             } catch (IOException e) {
                 call.tell("Cannot read the queue of " + node + ": " + e.getMessage());
             }

@@ -10,13 +10,13 @@ import java.util.Locale;
 import java.util.Optional;
 import org.posthouse.dns.MailDns;
 import org.posthouse.dns.OwnNetwork;
-import org.posthouse.services.flow.DnsFinding;
-import org.posthouse.services.flow.DnsFinding.State;
-import org.posthouse.services.flow.DnsFinding.Subject;
-import org.posthouse.services.flow.MailSite;
-import org.posthouse.services.flow.SendingChecks;
-import org.posthouse.services.flow.ZoneRecords;
-import org.posthouse.services.text.HostNames;
+import org.posthouse.services.checks.DnsFinding;
+import org.posthouse.services.checks.DnsFinding.State;
+import org.posthouse.services.checks.DnsFinding.Subject;
+import org.posthouse.services.checks.MailSite;
+import org.posthouse.services.checks.SendingChecks;
+import org.posthouse.services.checks.ZoneRecords;
+import org.posthouse.transport.HostNames;
 import org.posthouse.transport.PortInspection;
 
 /// What senders and mail programs look up in DNS to reach a domain.

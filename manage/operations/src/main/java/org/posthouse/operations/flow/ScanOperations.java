@@ -26,8 +26,8 @@ import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.Failures.UsageException;
 import org.posthouse.scan.Samples;
-import org.posthouse.services.text.HostNames;
 import org.posthouse.services.text.TextTable;
+import org.posthouse.transport.HostNames;
 
 @Topic(name = "scan", help = "Content scanning: engines, rules, and trying a file. See also 'settings list scan'.")
 public final class ScanOperations {

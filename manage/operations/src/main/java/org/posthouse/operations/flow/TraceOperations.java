@@ -5,7 +5,6 @@ import static org.posthouse.operations.Op.Trait.REPORT;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +15,10 @@ import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.delivery.TraceHeading;
+import org.posthouse.delivery.trace.TraceLine;
+import org.posthouse.delivery.trace.TracePosition;
+import org.posthouse.delivery.trace.TraceQuery;
+import org.posthouse.delivery.trace.TraceService;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.Op;
@@ -25,9 +28,6 @@ import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.DomainScope;
 import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.client.Failures.UsageException;
-import org.posthouse.services.flow.TraceLine;
-import org.posthouse.services.flow.TracePosition;
-import org.posthouse.services.flow.TraceQuery;
 import org.posthouse.services.text.Reports;
 import org.posthouse.services.text.Since;
 import org.posthouse.wire.Csv;
@@ -108,7 +108,6 @@ public final class TraceOperations {
                             + " or recipient; or @DOMAIN. Without it, all mail.")
             Optional<String> typed)
             implements OperationRequest<Traced> {
-        private static final Duration DEADLINE = Duration.ofSeconds(30);
         private static final int MESSAGES_MAX = 500;
 
         @Override
@@ -124,7 +123,7 @@ public final class TraceOperations {
             Optional<DomainScope> scope = DomainScope.of(control);
             TraceSearch search = new TraceSearch(
                     image.nodes().keySet(),
-                    (node, query) -> control.own(node).call(query.head(), query.request(), DEADLINE),
+                    (node, query) -> control.calls().callNode(node, TraceService.FIND, query),
                     step -> scope.isPresent() ? scope.get().cut(step) : Optional.of(step));
             List<String> within = scope.map(DomainScope::domains).orElse(List.of());
             Page page = search.page(new TraceQuery(terms(image), within, from, TracePosition.at(before), max), next);

@@ -1,7 +1,6 @@
 package org.posthouse.operations.flow;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -15,15 +14,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
+import org.posthouse.delivery.trace.TraceLine;
+import org.posthouse.delivery.trace.TracePosition;
+import org.posthouse.delivery.trace.TraceQuery;
+import org.posthouse.delivery.trace.TraceService;
+import org.posthouse.delivery.trace.TraceService.Extent;
 import org.posthouse.http.ProblemType;
 import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.flow.TraceOperations.Message;
 import org.posthouse.operations.flow.TraceOperations.Page;
-import org.posthouse.services.flow.TraceLine;
-import org.posthouse.services.flow.TracePosition;
-import org.posthouse.services.flow.TraceQuery;
-import org.posthouse.services.flow.TraceService;
-import org.posthouse.services.flow.TraceService.Extent;
 
 /// Finds one page of messages in the traces of all nodes. A message stands where its newest matching step does.
 ///
@@ -41,7 +40,7 @@ final class TraceSearch {
 
     /// Asks one node, within a deadline.
     interface Nodes {
-        byte[] ask(String node, TraceQuery query) throws IOException;
+        String ask(String node, TraceQuery query) throws IOException;
     }
 
     /// Where a page begins. Steps after `top` do not move a message, so mail that flows meanwhile shifts no page.
@@ -165,7 +164,7 @@ final class TraceSearch {
 
     private Answer ask(String node, TraceQuery query) {
         try {
-            return new Answer(node, new String(nodes.ask(node, query), StandardCharsets.UTF_8), Optional.empty());
+            return new Answer(node, nodes.ask(node, query), Optional.empty());
         } catch (IOException e) {
             return new Answer(node, "", Optional.of(e));
         }

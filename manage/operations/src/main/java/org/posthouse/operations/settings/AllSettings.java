@@ -23,7 +23,7 @@ import org.posthouse.cluster.change.PublicAddressCommand.SetPublicAddressPropert
 import org.posthouse.cluster.coordinator.Coordinator;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.operations.client.Accounts;
-import org.posthouse.services.text.HostNames;
+import org.posthouse.transport.HostNames;
 
 /// The settings in a cluster's image under one scheme of names, each with the command that changes it.
 public final class AllSettings {

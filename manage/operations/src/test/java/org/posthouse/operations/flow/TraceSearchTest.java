@@ -22,13 +22,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.posthouse.delivery.TraceHeading;
+import org.posthouse.delivery.trace.TraceLine;
+import org.posthouse.delivery.trace.TracePosition;
+import org.posthouse.delivery.trace.TraceQuery;
+import org.posthouse.delivery.trace.TraceService;
 import org.posthouse.link.Opening;
 import org.posthouse.operations.flow.TraceOperations.Message;
 import org.posthouse.operations.flow.TraceOperations.Page;
-import org.posthouse.services.flow.TraceLine;
-import org.posthouse.services.flow.TracePosition;
-import org.posthouse.services.flow.TraceQuery;
-import org.posthouse.services.flow.TraceService;
 
 /// Searches the files of three nodes, of which two have each step.
 class TraceSearchTest {
@@ -60,13 +60,14 @@ class TraceSearchTest {
         steps++;
     }
 
-    private byte[] ask(String node, TraceQuery query) throws IOException {
+    private String ask(String node, TraceQuery query) throws IOException {
         if (down.contains(node)) {
             throw new IOException("no link");
         }
-        Opening head = older.contains(node) ? new Opening(TraceService.FIND, new TreeMap<>()) : query.head();
+        var sent = TraceService.FIND.request().encode(query);
+        Opening head = new Opening("trace", new TreeMap<>(older.contains(node) ? Map.of() : sent.fields()));
         return services.computeIfAbsent(node, _ -> new TraceService(folder.resolve(node)))
-                .call(null, head, query.request());
+                .find(TraceService.FIND.request().decode(head, sent.body()));
     }
 
     private Page page(String term, long since, long until, int max, String next) throws IOException {

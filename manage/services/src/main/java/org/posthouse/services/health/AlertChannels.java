@@ -18,10 +18,10 @@ import org.posthouse.monitoring.Channel;
 import org.posthouse.monitoring.Notice;
 import org.posthouse.monitoring.Receiver;
 import org.posthouse.monitoring.Webhook;
-import org.posthouse.services.flow.HostDialer;
-import org.posthouse.services.flow.SendingAddresses;
+import org.posthouse.services.checks.SendingAddresses;
 import org.posthouse.transport.Dialer;
 import org.posthouse.transport.DirectMail;
+import org.posthouse.transport.node.HostDialer;
 
 /// A node's ways to the receivers of alerts.
 public record AlertChannels(NodeAgent agent, Secrets secrets, DirectMail mail) {

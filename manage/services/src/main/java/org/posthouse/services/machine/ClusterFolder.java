@@ -16,6 +16,7 @@ import org.posthouse.cluster.ClientProtocol.Port;
 import org.posthouse.link.Authority;
 import org.posthouse.replication.Durable;
 import org.posthouse.services.machine.SampleCluster.ClientPorts;
+import org.posthouse.wire.OwnFolder;
 import org.posthouse.wire.TlsIdentity;
 
 /// A sample cluster's folder: what lies where in it, and how it is made.

@@ -9,7 +9,7 @@ import org.posthouse.feature.secrets.Keyring;
 import org.posthouse.mailstore.copy.StoreContents;
 import org.posthouse.replication.GroupContents;
 import org.posthouse.replication.SharedFolder;
-import org.posthouse.services.flow.OutgoingWay;
+import org.posthouse.transport.node.OutgoingWay;
 
 /// What the next epoch takes of a node's folder: who the node is, its virtual servers' indexes and bodies, and then its
 /// Raft groups: a log that goes further than an index is applied to it.

@@ -18,6 +18,7 @@ import org.posthouse.link.Authority;
 import org.posthouse.replication.Durable;
 import org.posthouse.replication.SharedFolder;
 import org.posthouse.wire.BootClock;
+import org.posthouse.wire.OwnFolder;
 import org.posthouse.wire.TlsIdentity;
 
 /// A virtual server that a third-party cluster service starts, on whichever machine it decides: a cluster of one node

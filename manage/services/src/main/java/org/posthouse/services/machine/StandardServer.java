@@ -18,8 +18,8 @@ import org.posthouse.cluster.WebResource;
 import org.posthouse.resources.IpAddress;
 import org.posthouse.resources.SystemAttendant;
 import org.posthouse.services.protocol.NewsType;
-import org.posthouse.services.protocol.TransportType;
 import org.posthouse.smtp.SmtpType;
+import org.posthouse.transport.node.TransportType;
 
 /// Plans the resources of a new virtual server.
 public final class StandardServer {

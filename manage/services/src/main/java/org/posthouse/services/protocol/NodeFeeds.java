@@ -28,9 +28,9 @@ import org.posthouse.nntp.FeedStatus;
 import org.posthouse.nntp.Intake;
 import org.posthouse.nntp.NewsSite;
 import org.posthouse.nntp.Peer;
-import org.posthouse.services.flow.HostDialer;
 import org.posthouse.transport.Dialer;
 import org.posthouse.transport.WayOut;
+import org.posthouse.transport.node.HostDialer;
 import org.posthouse.wire.TrustedClock;
 
 /// Gives the news of each virtual server on this node its peers, its way out and its content scanner. Tells operators

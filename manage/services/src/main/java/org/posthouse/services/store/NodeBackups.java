@@ -22,8 +22,8 @@ import org.posthouse.link.Opening;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.services.Repeating;
-import org.posthouse.services.flow.DkimKeys;
 import org.posthouse.sharing.MailTransfers;
+import org.posthouse.transport.signing.DkimKeys;
 import org.posthouse.wire.TrustedClock;
 
 /// A node, as backup and restore use it.
@@ -102,13 +102,13 @@ public record NodeBackups(LocalNode local, NodeAgent agent, Secrets secrets, Dki
 
     @Override
     public Map<String, String> keys() {
-        agent.links().standing().forEach(dkim::learn);
-        return Map.of(Keyring.FILE, secrets.keys(), DkimKeys.KIND, dkim.keys());
+        dkim.learn();
+        return Map.of(Keyring.FILE, secrets.keys(), DkimKeys.CALL.name(), dkim.keys());
     }
 
     @Override
     public void addKeys(Map<String, String> keys) throws IOException {
         secrets.keep(keys.get(Keyring.FILE));
-        dkim.keep(keys.get(DkimKeys.KIND));
+        dkim.keep(keys.get(DkimKeys.CALL.name()));
     }
 }

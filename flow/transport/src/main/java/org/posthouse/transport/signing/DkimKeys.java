@@ -1,0 +1,188 @@
+package org.posthouse.transport.signing;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.posthouse.calls.Calls;
+import org.posthouse.feature.Feature;
+import org.posthouse.jobs.Tick;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.Opening;
+import org.posthouse.link.call.CallContext;
+import org.posthouse.link.call.Codec;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.Offer;
+import org.posthouse.link.call.RequestCodec;
+import org.posthouse.mailauth.DkimKey;
+import org.posthouse.wire.OwnFolder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// DKIM keys as earlier releases made them, in `dkim/DOMAIN/SELECTOR` of a node's folder; they sign until a rotation
+/// retires them ([SigningKeys]). A new one is given to all nodes by whoever makes it; a node that was away gets it from
+/// another.
+public final class DkimKeys implements Feature {
+    /// Each line of the answer has a domain, a selector, and a DNS record or a key.
+    public static final LinkCall<Request, String> CALL = LinkCall.of(
+                    "dkim", new RequestCodec<>(Request::encode, Request::decode), Codec.TEXT)
+            .from(LinkServices::nodesAndOperators)
+            .toAllNodes()
+            .within(Duration.ofSeconds(10));
+
+    private static final Logger LOG = LoggerFactory.getLogger(DkimKeys.class);
+    private static final Duration LEARN_EVERY = Duration.ofMinutes(1);
+    private static final Pattern NAME = Pattern.compile("[a-z0-9](?:[a-z0-9.-]{0,251}[a-z0-9])?");
+
+    private final Path folder;
+    private final Supplier<List<Link>> peers;
+    /// The keys by domain and selector.
+    private final ConcurrentSkipListMap<String, DkimKey> keys = new ConcurrentSkipListMap<>();
+
+    /// @param action `add` stores a key, `published` returns the DNS records, and `keys` (for nodes alone) the keys
+    public record Request(String action, String domain, String selector, String key) {
+        public static Request add(DkimKey key) {
+            return new Request("add", key.domain(), key.selector(), key.encoded());
+        }
+
+        static Request of(String action) {
+            return new Request(action, "", "", "");
+        }
+
+        private RequestCodec.Encoded encode() {
+            return new RequestCodec.Encoded(
+                    action.equals("add")
+                            ? Map.of("do", action, "domain", domain, "selector", selector)
+                            : Map.of("do", action),
+                    key.getBytes(StandardCharsets.US_ASCII));
+        }
+
+        private static Request decode(Opening head, byte[] body) throws IOException {
+            return head.field("do").equals("add")
+                    ? new Request(
+                            "add",
+                            head.field("domain"),
+                            head.field("selector"),
+                            new String(body, StandardCharsets.US_ASCII))
+                    : of(head.field("do"));
+        }
+    }
+
+    public DkimKeys(Path folder, Supplier<List<Link>> peers) throws IOException {
+        this.peers = peers;
+        this.folder = folder;
+        if (Files.notExists(folder)) {
+            return;
+        }
+        try (Stream<Path> files = Files.walk(folder, 2)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                String domain = file.getParent().getFileName().toString();
+                String selector = file.getFileName().toString();
+                if (NAME.matcher(selector).matches()) {
+                    keys.put(domain + " " + selector, DkimKey.read(domain, selector, Files.readString(file)));
+                }
+            }
+        }
+    }
+
+    /// The newest key of a domain: selectors are named after their day.
+    Optional<DkimKey> key(String domain) {
+        return keys.subMap(domain + " ", domain + "!").values().stream().reduce((_, last) -> last);
+    }
+
+    private synchronized void add(String domain, String selector, String encoded) throws IOException {
+        if (!NAME.matcher(domain).matches() || !NAME.matcher(selector).matches()) {
+            throw new IOException("'" + selector + "._domainkey." + domain + "' is not a valid DNS name");
+        }
+        DkimKey key = DkimKey.read(domain, selector, encoded);
+        if (keys.containsKey(domain + " " + selector)) {
+            return;
+        }
+        OwnFolder.make(folder);
+        Path own = folder.resolve(domain);
+        OwnFolder.make(own);
+        Path part = own.resolve(selector + "~");
+        Files.writeString(part, encoded);
+        Files.move(part, own.resolve(selector));
+        keys.put(domain + " " + selector, key);
+        LOG.info("{} has the DKIM key {} in a file now", domain, selector);
+    }
+
+    @Override
+    public List<Offer> calls() {
+        return List.of(CALL.answeredBy(this::answer));
+    }
+
+    @Override
+    public List<Tick> ticks() {
+        return List.of(new Tick("dkim-keys", LEARN_EVERY, this::learn));
+    }
+
+    String answer(CallContext context, Request request) throws IOException {
+        StringBuilder lines = new StringBuilder();
+        switch (request.action) {
+            case "add" -> add(request.domain, request.selector, request.key);
+            case "published" -> keys.forEach((name, key) -> lines.append(name + " " + key.published() + "\n"));
+            case "keys" -> {
+                if (!LinkServices.nodes(context.peer())) {
+                    throw new IOException("only nodes may request keys");
+                }
+                lines.append(keys());
+            }
+            default -> throw new IOException("unknown request '" + request.action + "'");
+        }
+        return lines.toString();
+    }
+
+    /// Returns a line for each key: domain, selector, key.
+    public String keys() {
+        return keys.entrySet().stream()
+                .map(each -> each.getKey() + " " + each.getValue().encoded() + "\n")
+                .collect(Collectors.joining());
+    }
+
+    /// Adds the keys in a result of [#keys].
+    public void keep(String lines) throws IOException {
+        for (String[] words : words(lines)) {
+            add(words[0], words[1], words[2]);
+        }
+    }
+
+    /// Returns the DNS records of a domain's keys by selector, from all nodes that answer.
+    public static Map<String, String> published(Calls calls, String domain) throws IOException {
+        Map<String, String> found = new TreeMap<>();
+        for (String[] words : words(
+                String.join("", calls.callAll(CALL, Request.of("published")).values()))) {
+            if (words[0].equals(domain)) {
+                found.put(words[1], words[2]);
+            }
+        }
+        return found;
+    }
+
+    private static List<String[]> words(String lines) {
+        return lines.lines().map(line -> line.split(" ", 3)).toList();
+    }
+
+    /// Fetches the keys that this node lacks from the others.
+    public void learn() {
+        for (Link node : peers.get()) {
+            try {
+                keep(CALL.ask(node, Request.of("keys")));
+            } catch (IOException | IllegalArgumentException e) {
+                LOG.debug("Failed to fetch DKIM keys from {}: {}", node.peer(), e.toString());
+            }
+        }
+    }
+}

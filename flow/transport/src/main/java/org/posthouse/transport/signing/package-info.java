@@ -1,0 +1,2 @@
+/// The DKIM keys with which a node signs. Start at [SigningKeys].
+package org.posthouse.transport.signing;

@@ -1,0 +1,160 @@
+package org.posthouse.transport.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.PublicAddress;
+import org.posthouse.cluster.change.Change;
+import org.posthouse.cluster.change.Event;
+import org.posthouse.cluster.change.MailPropertySet;
+import org.posthouse.cluster.change.PublicAddressEvent;
+import org.posthouse.feature.FrontEndExit;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
+import org.posthouse.link.PeerCertificate;
+import org.posthouse.transport.Dialer;
+
+/// Which way a connection takes. Front ends are fakes that note what they are asked, and connect to nothing.
+class FrontEndDialerTest {
+    private static final String PUBLIC = "192.0.2.25";
+
+    @TempDir
+    private Path folder;
+
+    private final List<FrontEndExit> heard = new ArrayList<>();
+    private final List<String> asked = new ArrayList<>();
+    private ClusterImage image = ClusterImage.EMPTY;
+    private boolean oneMachine = true;
+
+    private record Noting(String peer, List<String> asked) implements Link {
+        @Override
+        public LinkStream open(Opening opening) throws IOException {
+            asked.add(peer + " " + opening.fields().getOrDefault("from", "own"));
+            throw new ConnectException("refused");
+        }
+
+        @Override
+        public PeerCertificate certificate() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public byte[] call(Opening head, byte[] request, Duration deadline, Consumer<LinkStream> underWay) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public boolean notice(Opening head, byte[] message) {
+            return false;
+        }
+
+        @Override
+        public boolean up() {
+            return true;
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    private void hear(String name, boolean ready, String... holds) {
+        heard.add(new FrontEndExit(name, "mail.example.org", new Noting(name, asked), Set.of(holds), ready));
+    }
+
+    private void happens(Event event) {
+        image = image.apply(new Change(image.version(), 0, List.of(event))).image();
+    }
+
+    private void byFrontEnds() {
+        happens(new MailPropertySet("outgoing-from", Optional.of("front-ends")));
+    }
+
+    /// Of a node that has just started.
+    private String way() throws IOException {
+        asked.clear();
+        Dialer dialer = new FrontEndDialer(() -> image, () -> heard, folder, oneMachine);
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            dialer.open((InetSocketAddress) server.getLocalSocketAddress(), Duration.ofMinutes(1))
+                    .socket()
+                    .close();
+            return "node";
+        } catch (Dialer.NoWayException _) {
+            return "waits";
+        } catch (ConnectException _) {
+            return String.join(", ", new TreeSet<>(asked));
+        }
+    }
+
+    @Test
+    void anUpgradedClusterSendsFromItsNodesUntilItIsTold() throws IOException {
+        hear("f1", true);
+        hear("f2", true);
+        assertThat(way()).isEqualTo("node");
+        byFrontEnds();
+        assertThat(way()).isEqualTo("f1 own, f2 own");
+        oneMachine = false;
+        assertThat(way()).as("to a relay on the node's loopback").isEqualTo("node");
+    }
+
+    @Test
+    void nodesSendOnlyWhereThereNeverWasAFrontEnd() throws IOException {
+        byFrontEnds();
+        assertThat(way()).isEqualTo("node");
+        hear("f1", false);
+        assertThat(way()).isEqualTo("waits");
+        heard.clear();
+        assertThat(way()).isEqualTo("waits");
+    }
+
+    private String firstChoice(String queue, String server) {
+        asked.clear();
+        Dialer dialer = new FrontEndDialer(() -> image, () -> heard, folder, oneMachine);
+        assertThatThrownBy(() -> dialer.open(new InetSocketAddress(server, 25), Duration.ofMinutes(1), queue))
+                .hasMessageContaining("from front end");
+        return asked.getFirst();
+    }
+
+    @Test
+    void aQueueKeepsItsSourceAddressAndQueuesSpreadOverAll() {
+        byFrontEnds();
+        List.of("f1", "f2", "f3").forEach(name -> hear(name, true));
+        Set<String> used = new TreeSet<>();
+        for (int i = 0; i < 30; i++) {
+            String first = firstChoice("vs" + i, "127.0.0.2");
+            Collections.rotate(heard, 1);
+            assertThat(firstChoice("vs" + i, "127.0.0.3")).isEqualTo(first);
+            used.add(first);
+        }
+        assertThat(used).hasSize(3);
+    }
+
+    @Test
+    void withAPublicAddressOnlyItsHolderSends() throws IOException {
+        byFrontEnds();
+        happens(new PublicAddressEvent.PublicAddressAdded(new PublicAddress(PUBLIC, 24, "", "f2", 1, 0, true)));
+        hear("f1", true, PUBLIC); // has not let go of it yet
+        assertThat(way()).isEqualTo("waits");
+        hear("f2", true, PUBLIC);
+        assertThat(way()).isEqualTo("f2 " + PUBLIC);
+        happens(new Event.FrontEndDrained("f2", 0));
+        assertThat(way()).isEqualTo("waits");
+    }
+}

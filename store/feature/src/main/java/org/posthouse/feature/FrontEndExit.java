@@ -1,0 +1,11 @@
+package org.posthouse.feature;
+
+import java.util.Set;
+import org.posthouse.link.Link;
+
+/// A front end as a way out for mail.
+///
+/// @param hostName by which the world knows it
+/// @param holds the public addresses that it says it has
+/// @param ready whether it is heard, not going down, and of a release that makes connections for nodes
+public record FrontEndExit(String name, String hostName, Link link, Set<String> holds, boolean ready) {}
