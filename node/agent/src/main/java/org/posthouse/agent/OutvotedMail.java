@@ -1,5 +1,6 @@
 package org.posthouse.agent;
 
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -27,10 +28,12 @@ import org.slf4j.LoggerFactory;
 /// set-aside/NAME.outvoted-INDEX/store/         hard links of the replica, until its mail is delivered
 /// set-aside/NAME.outvoted-INDEX/result.json    what came of it, until an operator deletes the folder
 /// set-aside/NAME.outvoted-INDEX/undelivered/   messages for which there is no mailbox
+/// set-aside/NAME.unapplied-log-INDEX/          a log that could not be applied, until an operator deletes it
 /// ```
 final class OutvotedMail implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OutvotedMail.class);
     private static final String INFIX = ".outvoted-";
+    private static final String LOG_INFIX = ".unapplied-log-";
     private static final String STORE = "store";
     private static final String RESULT = "result.json";
     private static final long ROUND_MILLIS = 2_000;
@@ -41,6 +44,7 @@ final class OutvotedMail implements AutoCloseable {
     private final Path setAside;
     private final NudgedLoop loop = new NudgedLoop("outvoted-mail", ROUND_MILLIS, this::round);
     private volatile List<RollbackReport.Outvoted> report = List.of();
+    private volatile List<String> unappliedLogs = List.of();
     private volatile String failure = "";
 
     OutvotedMail(NodeSettings settings, StoreMemory memory, SalvageHomes homes) {
@@ -64,7 +68,8 @@ final class OutvotedMail implements AutoCloseable {
             try {
                 applyLog(name, replica);
             } catch (IOException | RuntimeException e) {
-                LOG.warn("{}: cannot apply the rest of the discarded replica's log: {}", name, e.toString());
+                Path kept = keepLog(name, replica.applied().index());
+                LOG.error("{}: cannot apply the rest of the discarded replica's log, kept in {}: {}", name, kept, e.toString());
             }
             if (always || Ancestry.of(replica).recordsEpochs()) {
                 keep(name, replica);
@@ -87,6 +92,26 @@ final class OutvotedMail implements AutoCloseable {
         });
     }
 
+    /// Sets a log aside by hard links, since its last entries may be the only copy of acknowledged mail.
+    private Path keepLog(String name, long applied) throws IOException {
+        Path folder = setAside.resolve(name + LOG_INFIX + applied);
+        if (Files.notExists(folder)) {
+            Path log = settings.folder().resolve("raft").resolve(name);
+            Path making = settings.folder().resolve("agent").resolve(name + LOG_INFIX + "new");
+            Durable.deleteTree(making);
+            try (Stream<Path> files = Files.walk(log)) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    Path link = making.resolve(log.relativize(file));
+                    Files.createDirectories(link.getParent());
+                    Durable.linkOrCopy(file, link);
+                    Durable.syncFolder(link.getParent());
+                }
+            }
+            setAside(making, folder);
+        }
+        return folder;
+    }
+
     /// Keeps an open replica as it is now. Durable on return; may be repeated.
     void keep(String name, StorageGroup replica) throws IOException {
         Path folder = setAside.resolve(name + INFIX + replica.applied().index());
@@ -96,6 +121,10 @@ final class OutvotedMail implements AutoCloseable {
         Path making = settings.folder().resolve("agent").resolve(name + INFIX + "new");
         Durable.deleteTree(making);
         replica.linkInto(Files.createDirectories(making.resolve(STORE)));
+        setAside(making, folder);
+    }
+
+    private void setAside(Path making, Path folder) throws IOException {
         Durable.syncFolder(making);
         Files.createDirectories(setAside);
         Files.move(making, folder, StandardCopyOption.ATOMIC_MOVE);
@@ -110,6 +139,11 @@ final class OutvotedMail implements AutoCloseable {
     /// Never waits for the disk.
     List<RollbackReport.Outvoted> report() {
         return report;
+    }
+
+    /// Returns the folders of logs that could not be applied. Never waits for the disk.
+    List<String> unappliedLogs() {
+        return unappliedLogs;
     }
 
     private void round() {
@@ -127,7 +161,11 @@ final class OutvotedMail implements AutoCloseable {
     private List<Path> refresh() throws IOException {
         List<RollbackReport.Outvoted> found = new ArrayList<>();
         List<Path> pending = new ArrayList<>();
+        List<String> logs = new ArrayList<>();
         if (Files.isDirectory(setAside)) {
+            try (DirectoryStream<Path> folders = Files.newDirectoryStream(setAside, "*" + LOG_INFIX + "*")) {
+                folders.forEach(folder -> logs.add(folder.toString()));
+            }
             try (DirectoryStream<Path> folders = Files.newDirectoryStream(setAside, "*" + INFIX + "*")) {
                 for (Path folder : folders) {
                     Optional<Salvage.Result> result = Files.exists(folder.resolve(RESULT))
@@ -142,6 +180,7 @@ final class OutvotedMail implements AutoCloseable {
             }
         }
         report = List.copyOf(found);
+        unappliedLogs = List.copyOf(logs);
         return pending;
     }
 

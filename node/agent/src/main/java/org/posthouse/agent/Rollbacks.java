@@ -71,7 +71,7 @@ final class Rollbacks implements AutoCloseable {
 
     /// Never waits for the disk.
     RollbackReport report() {
-        return new RollbackReport(remembered.rolledBack(), watch.clones(), outvoted.report());
+        return new RollbackReport(remembered.rolledBack(), watch.clones(), outvoted.report(), outvoted.unappliedLogs());
     }
 
     @Override

@@ -1,5 +1,10 @@
 package org.posthouse.agent;
 
+import org.posthouse.mailstore.index.StoreMemory;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.posthouse.wire.JsonMappers;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -100,21 +105,38 @@ class RollbackTest {
         }
     }
 
-    @Test
-    void whatOnlyAnOutvotedReplicaHasIsDeliveredAgain() throws IOException {
+    /// Has n2 and n3 go on without three messages that only n1, which is off, still has.
+    private void fork(TestCluster cluster) throws IOException {
+        cluster.stop("n3");
+        snapshot(cluster);
+        List.of("b1", "b2", "b3").forEach(id -> cluster.deliver("vs1", id));
+        awaitRemembered(cluster, "n1");
+        cluster.stopAll();
+        setBack(cluster);
+
+        cluster.start("n2");
+        cluster.start("n3");
+        cluster.deliver("vs1", "c1");
+        cluster.deliver("vs1", "b3"); // as a front end repeats what was not answered
+    }
+
+    /// Makes the rollback one that no greeting has recorded.
+    private static void forgetPeers(TestCluster cluster, String node) throws IOException {
+        Path file = cluster.folder(node).resolve("agent/runs.json");
+        ObjectNode runs = (ObjectNode) JsonMappers.DATA.readTree(file.toFile());
+        runs.withObjectProperty("peers").removeAll();
+        Files.writeString(file, runs.toString());
+    }
+
+    @ParameterizedTest(name = "remembered by n1: {0}")
+    @ValueSource(booleans = {true, false})
+    void whatOnlyAnOutvotedReplicaHasIsDeliveredAgain(boolean remembered) throws IOException {
         try (TestCluster cluster = started()) {
             long validity = uidValidity(cluster);
-            cluster.stop("n3");
-            snapshot(cluster);
-            List.of("b1", "b2", "b3").forEach(id -> cluster.deliver("vs1", id));
-            awaitRemembered(cluster, "n1");
-            cluster.stopAll();
-            setBack(cluster);
-
-            cluster.start("n2");
-            cluster.start("n3");
-            cluster.deliver("vs1", "c1");
-            cluster.deliver("vs1", "b3"); // as a front end repeats what was not answered
+            fork(cluster);
+            if (!remembered) {
+                forgetPeers(cluster, "n1");
+            }
             cluster.start("n1");
             cluster.await("n1 has delivered its mail", () -> report(cluster, "n1").outvoted().stream()
                     .anyMatch(each -> each.result().isPresent()));
@@ -126,6 +148,31 @@ class RollbackTest {
                     .containsExactly(Optional.of(new Salvage.Result(2, 0)));
             assertThat(cluster.messages("vs1")).isEqualTo(5);
             assertThat(uidValidity(cluster)).isGreaterThan(validity);
+        }
+    }
+
+    @Test
+    void aLogThatCannotBeAppliedIsKeptAndReported() throws IOException {
+        try (TestCluster cluster = started(); StoreMemory memory = new StoreMemory()) {
+            cluster.stopAll();
+            Path log;
+            try (Stream<Path> files = Files.walk(cluster.folder("n1").resolve("raft/vs1"))) {
+                log = files.filter(file -> file.getFileName().toString().startsWith("log_")).findFirst().orElseThrow();
+            }
+            byte[] damaged = Files.readAllBytes(log);
+            damaged[12] ^= 1;
+            Files.write(log, damaged);
+
+            try (OutvotedMail outvoted = new OutvotedMail(cluster.settings("n1"), memory, null)) {
+                outvoted.keepClosed("vs1", true);
+            }
+            Durable.deleteTree(cluster.folder("n1").resolve("raft/vs1")); // as the refill does
+            cluster.startAll();
+            cluster.await("n1 reports the log", () -> !report(cluster, "n1").unappliedLogs().isEmpty());
+
+            assertThat(Path.of(report(cluster, "n1").unappliedLogs().getFirst())
+                            .resolve(cluster.folder("n1").resolve("raft/vs1").relativize(log)))
+                    .hasBinaryContent(damaged);
         }
     }
 }

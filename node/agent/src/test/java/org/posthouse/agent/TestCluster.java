@@ -138,6 +138,10 @@ final class TestCluster implements AutoCloseable {
     }
 
     void start(String name) throws IOException {
+        agents.put(name, NodeAgent.start(settings(name), List.of(new NotingType("imap", false), new NotingType(LEASED, true))));
+    }
+
+    NodeSettings settings(String name) throws IOException {
         Path own = folder.resolve(name);
         Path tls = own.resolve("tls");
         if (Files.notExists(tls)) {
@@ -154,7 +158,7 @@ final class TestCluster implements AutoCloseable {
                 ? Optional.of(new NodeSettings.Forming(plan.image(0), () -> delete(forming)))
                 : Optional.empty();
         identities.put(name, PeerIdentity.load(tls));
-        NodeSettings settings = new NodeSettings(
+        return new NodeSettings(
                 ids.getOrDefault(name, id),
                 name,
                 own,
@@ -172,8 +176,6 @@ final class TestCluster implements AutoCloseable {
                     throw new AssertionError(reason);
                 },
                 ownershipAuthority);
-        agents.put(
-                name, NodeAgent.start(settings, List.of(new NotingType("imap", false), new NotingType(LEASED, true))));
     }
 
     private static void delete(Path file) {

@@ -28,6 +28,7 @@ final class RollbackTroubles {
                     all.add(rolledBack(name));
                 }
                 report.outvoted().forEach(replica -> all.add(outvoted(status, name, replica)));
+                report.unappliedLogs().forEach(folder -> all.add(unappliedLog(name, folder)));
                 clones.putAll(report.clones());
             }
         }
@@ -44,6 +45,17 @@ final class RollbackTroubles {
                 node + " has no vote until the other nodes have a majority and refill it.",
                 "Start every node that is down, with its disk as it is. Only if those are lost or rolled back too:"
                         + " 'posthouse cluster recover' on the node with the newest mail.");
+    }
+
+    private static Trouble unappliedLog(String node, String folder) {
+        return new Trouble(
+                "unapplied-log:" + node + folder.substring(folder.lastIndexOf('/')),
+                WARNING,
+                node + " could not apply the end of a discarded replica's log",
+                0,
+                "If a rolled-back node had outvoted " + node + ", the last mail before that may be only in this log.",
+                "Keep a copy of " + folder + " on " + node + ", then delete it to clear this warning. The log file of "
+                        + node + " names the cause.");
     }
 
     private static Trouble cloned(String node, String address) {
