@@ -167,6 +167,7 @@ public final class Membership {
                 return;
             }
             mayLead(to);
+            awaitCaughtUp(to, end);
             Throwable last = null;
             while (true) {
                 Duration left = Duration.ofNanos(end - System.nanoTime());
@@ -191,6 +192,17 @@ public final class Membership {
                 LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
             }
         });
+    }
+
+    /// Waits, while writes go on, until a follower has all that is committed now. A transfer stops writes until then.
+    private void awaitCaughtUp(MemberId to, long end) {
+        long committed = division.getRaftLog().getLastCommittedIndex();
+        while (division.getInfo().isLeader() && matchIndex(to) < committed) {
+            if (System.nanoTime() - end > 0) {
+                throw new ReplicationException(Kind.REFUSED, group + ": " + to + " has not caught up yet");
+            }
+            LockSupport.parkNanos(Duration.ofMillis(2).toNanos());
+        }
     }
 
     /// This process does not lead any more; was it `to` that took over?

@@ -335,6 +335,20 @@ class MembershipTest {
     }
 
     @Test
+    void aTransferToAMemberThatIsBehindDoesNotBegin() throws Exception {
+        try (TestCluster cluster = new TestCluster(folder).calm().formed(3)) {
+            Node leader = cluster.leader();
+            Node behind = cluster.others(leader).get(0);
+            behind.stop();
+            leader.propose("missed");
+
+            assertThat(RatisHostTest.kindOf(() -> leader.member.transfer(behind.id(), Duration.ofMillis(200)).join()))
+                    .isEqualTo(Kind.REFUSED);
+            assertThat(leader.propose("next")).isEqualTo("2:next");
+        }
+    }
+
+    @Test
     void leadershipIsHandedOverUnderLoadWithoutLoss() throws Exception {
         try (TestCluster cluster = new TestCluster(folder).calm().formed(3)) {
             Node a = cluster.leader();

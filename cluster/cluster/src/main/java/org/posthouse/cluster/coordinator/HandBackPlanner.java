@@ -182,7 +182,7 @@ final class HandBackPlanner {
         long away = draft.now - server.opened().orElseThrow().at();
         boolean current = server.shared().isPresent()
                 || replica(draft, server, node)
-                        .filter(own -> draft.facts.caughtUp(server.name(), own))
+                        .filter(own -> draft.facts.caughtUp(server.name(), own) && followsOwner(draft, server, node))
                         .isPresent()
                 || (!isCatchingUp(draft, server, node) && !draft.facts.farBehind(server.name(), node.name()));
         return node.up()
@@ -194,6 +194,15 @@ final class HandBackPlanner {
                         || displaced.drained()
                         || up < FailoverPlanner.FAILBACK_AFTER_MILLIS
                         || away >= FailoverPlanner.FAILBACK_AFTER_MILLIS);
+    }
+
+    /// Whether a node has applied the present owner's `Open`. A replica that has only just started has not, however few
+    /// entries it lacks.
+    private static boolean followsOwner(Draft draft, VirtualServer server, Node node) {
+        return draft.facts
+                .membership(server.name(), node.name())
+                .filter(own -> own.applied() >= server.opened().orElseThrow().epoch().openIndex())
+                .isPresent();
     }
 
     /// Whether a node that is back is still given time to catch up.

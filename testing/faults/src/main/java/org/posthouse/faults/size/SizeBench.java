@@ -159,6 +159,7 @@ public final class SizeBench implements Callable<Integer> {
         MachineSize size = new MachineSize(SizeCluster.JAVA_OPTIONS, 0, false);
         try (MachineCluster machines =
                 MachineCluster.start(folder, SizeReboots.NODES, SizeReboots.VIRTUAL_SERVERS, 1, Set.of(), size)) {
+            machines.keep();
             SizeCluster cluster = new SizeCluster(machines, mail(scale), Duration.ofSeconds(waitSeconds), report);
             cluster.fill(results.column(scale));
             SizeReboots.measure(cluster, results.column(scale), rounds, seed);
