@@ -342,7 +342,9 @@ class MembershipTest {
             behind.stop();
             leader.propose("missed");
 
-            assertThat(RatisHostTest.kindOf(() -> leader.member.transfer(behind.id(), Duration.ofMillis(200)).join()))
+            assertThat(RatisHostTest.kindOf(() -> leader.member
+                            .transfer(behind.id(), Duration.ofMillis(200))
+                            .join()))
                     .isEqualTo(Kind.REFUSED);
             assertThat(leader.propose("next")).isEqualTo("2:next");
         }

@@ -30,14 +30,16 @@ record Forks(Ancestries ancestries, OutvotedMail outvoted, NodeMemory remembered
     }
 
     /// Discards a replica that has forked from a majority of its group's voters. Raft would never get it to follow.
-    void check(HostedServer server) throws IOException {
+    ///
+    /// @return whether the replica has forked
+    boolean check(HostedServer server) throws IOException {
         Optional<GroupMember> member = server.member();
         Optional<Ancestry> own = server.group()
                 .filter(_ -> !server.voters().isEmpty())
                 .map(Ancestry::of)
                 .filter(Ancestry::recordsEpochs);
         if (member.isEmpty() || own.isEmpty()) {
-            return;
+            return false;
         }
         List<String> forked = server.voters().stream()
                 .filter(voter -> !voter.equals(member.get().self()))
@@ -45,7 +47,7 @@ record Forks(Ancestries ancestries, OutvotedMail outvoted, NodeMemory remembered
                 .filter(node -> hasForked(own.get(), node, server.name()))
                 .toList();
         if (forked.size() < Quorum.needed(server.voters().size())) {
-            return;
+            return false;
         }
         List<String> groups = new ArrayList<>(List.of(server.name()));
         List<Replica> voters = image.get().clusterGroup().voters();
@@ -60,6 +62,7 @@ record Forks(Ancestries ancestries, OutvotedMail outvoted, NodeMemory remembered
         if (server.member().equals(member)) {
             remembered.discard(groups, NodeMemory.Discard.OUTVOTED, false);
         }
+        return true;
     }
 
     private boolean hasForked(Ancestry own, String node, String group) {

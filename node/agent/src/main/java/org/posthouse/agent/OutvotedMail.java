@@ -1,6 +1,5 @@
 package org.posthouse.agent;
 
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -9,6 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.posthouse.mailstore.Gate;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreException;
@@ -69,7 +69,11 @@ final class OutvotedMail implements AutoCloseable {
                 applyLog(name, replica);
             } catch (IOException | RuntimeException e) {
                 Path kept = keepLog(name, replica.applied().index());
-                LOG.error("{}: cannot apply the rest of the discarded replica's log, kept in {}: {}", name, kept, e.toString());
+                LOG.error(
+                        "{}: cannot apply the rest of the discarded replica's log, kept in {}: {}",
+                        name,
+                        kept,
+                        e.toString());
             }
             if (always || Ancestry.of(replica).recordsEpochs()) {
                 keep(name, replica);

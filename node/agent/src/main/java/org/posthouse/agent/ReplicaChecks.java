@@ -65,13 +65,15 @@ final class ReplicaChecks implements LinkService, AutoCloseable {
             try {
                 Optional<GroupMember> member = server.member();
                 Optional<StorageGroup> group = server.group();
-                boolean confirmed = false;
+                DigestVerdict verdict = DigestVerdict.UNKNOWN;
                 if (member.isPresent() && group.isPresent() && member.get().upToDate()) {
                     clearUp(server, member.get(), group.get());
-                    confirmed = compare(server, member.get(), group.get());
+                    verdict = compare(server, member.get(), group.get());
                 }
-                if (!confirmed) {
-                    forks.check(server);
+                // A fork comes first: it also makes digests differ, but may have split the cluster group too.
+                boolean forked = verdict != DigestVerdict.CONFIRMED && forks.check(server);
+                if (!forked && member.isPresent()) {
+                    follow(verdict, server, member.get());
                 }
                 server.divergences().refresh(undecided.contains(server.name()));
             } catch (IOException | RuntimeException e) {
@@ -92,15 +94,17 @@ final class ReplicaChecks implements LinkService, AutoCloseable {
         }
     }
 
-    /// @return whether a majority has the same digest
-    private boolean compare(HostedServer server, GroupMember member, StorageGroup group) throws IOException {
+    private DigestVerdict compare(HostedServer server, GroupMember member, StorageGroup group) throws IOException {
         List<MemberId> voters = server.voters();
         List<Digest> own = group.digests();
         List<List<Digest>> others = voters.stream()
                 .filter(voter -> !voter.equals(member.self()))
                 .map(voter -> ask(server.name(), member.self(), voter))
                 .toList();
-        DigestVerdict verdict = DigestVerdict.of(own, others, voters.size());
+        return DigestVerdict.of(own, others, voters.size());
+    }
+
+    private void follow(DigestVerdict verdict, HostedServer server, GroupMember member) throws IOException {
         switch (verdict) {
             case UNKNOWN -> {}
             case CONFIRMED -> undecided.remove(server.name());
@@ -118,7 +122,6 @@ final class ReplicaChecks implements LinkService, AutoCloseable {
                 }
             }
         }
-        return verdict == DigestVerdict.CONFIRMED;
     }
 
     private List<Digest> ask(String group, MemberId from, MemberId to) {

@@ -11,7 +11,8 @@ import org.posthouse.mailstore.salvage.Salvage;
 /// @param rolledBack whether its own disk was rolled back, and it waits for a majority to take it in again
 /// @param clones the address of each second process that it has lately heard under a peer's name, by that name
 /// @param unappliedLogs the folders of discarded replicas' logs that could not be applied to their end
-public record RollbackReport(boolean rolledBack, SortedMap<String, String> clones, List<Outvoted> outvoted, List<String> unappliedLogs) {
+public record RollbackReport(
+        boolean rolledBack, SortedMap<String, String> clones, List<Outvoted> outvoted, List<String> unappliedLogs) {
     public static final RollbackReport NONE = new RollbackReport(false, new TreeMap<>(), List.of(), List.of());
 
     public RollbackReport {

@@ -1,12 +1,8 @@
 package org.posthouse.agent;
 
-import org.posthouse.mailstore.index.StoreMemory;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.posthouse.wire.JsonMappers;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,10 +13,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
+import org.posthouse.mailstore.index.StoreMemory;
 import org.posthouse.mailstore.salvage.Salvage;
 import org.posthouse.replication.Durable;
+import org.posthouse.wire.JsonMappers;
 
 /// Three real agents, of which n2 has its folder set back to a snapshot while the others are off.
 @Timeout(600)
@@ -124,7 +124,7 @@ class RollbackTest {
     private static void forgetPeers(TestCluster cluster, String node) throws IOException {
         Path file = cluster.folder(node).resolve("agent/runs.json");
         ObjectNode runs = (ObjectNode) JsonMappers.DATA.readTree(file.toFile());
-        runs.withObjectProperty("peers").removeAll();
+        ((ObjectNode) runs.at("/saved/peers")).removeAll();
         Files.writeString(file, runs.toString());
     }
 
@@ -153,11 +153,14 @@ class RollbackTest {
 
     @Test
     void aLogThatCannotBeAppliedIsKeptAndReported() throws IOException {
-        try (TestCluster cluster = started(); StoreMemory memory = new StoreMemory()) {
+        try (TestCluster cluster = started();
+                StoreMemory memory = new StoreMemory()) {
             cluster.stopAll();
             Path log;
             try (Stream<Path> files = Files.walk(cluster.folder("n1").resolve("raft/vs1"))) {
-                log = files.filter(file -> file.getFileName().toString().startsWith("log_")).findFirst().orElseThrow();
+                log = files.filter(file -> file.getFileName().toString().startsWith("log_"))
+                        .findFirst()
+                        .orElseThrow();
             }
             byte[] damaged = Files.readAllBytes(log);
             damaged[12] ^= 1;
@@ -168,7 +171,9 @@ class RollbackTest {
             }
             Durable.deleteTree(cluster.folder("n1").resolve("raft/vs1")); // as the refill does
             cluster.startAll();
-            cluster.await("n1 reports the log", () -> !report(cluster, "n1").unappliedLogs().isEmpty());
+            cluster.await(
+                    "n1 reports the log",
+                    () -> !report(cluster, "n1").unappliedLogs().isEmpty());
 
             assertThat(Path.of(report(cluster, "n1").unappliedLogs().getFirst())
                             .resolve(cluster.folder("n1").resolve("raft/vs1").relativize(log)))

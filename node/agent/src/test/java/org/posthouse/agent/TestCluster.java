@@ -138,7 +138,9 @@ final class TestCluster implements AutoCloseable {
     }
 
     void start(String name) throws IOException {
-        agents.put(name, NodeAgent.start(settings(name), List.of(new NotingType("imap", false), new NotingType(LEASED, true))));
+        agents.put(
+                name,
+                NodeAgent.start(settings(name), List.of(new NotingType("imap", false), new NotingType(LEASED, true))));
     }
 
     NodeSettings settings(String name) throws IOException {

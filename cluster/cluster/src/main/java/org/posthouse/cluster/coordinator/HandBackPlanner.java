@@ -201,7 +201,8 @@ final class HandBackPlanner {
     private static boolean followsOwner(Draft draft, VirtualServer server, Node node) {
         return draft.facts
                 .membership(server.name(), node.name())
-                .filter(own -> own.applied() >= server.opened().orElseThrow().epoch().openIndex())
+                .filter(own ->
+                        own.applied() >= server.opened().orElseThrow().epoch().openIndex())
                 .isPresent();
     }
 
