@@ -4,6 +4,10 @@
   <parent><groupId>org.posthouse</groupId><artifactId>posthouse</artifactId><version>0.3.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>nntp</artifactId>
   <dependencies>
+    <dependency><groupId>org.posthouse</groupId><artifactId>calls</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>feature</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>quarantine</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>transport</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>scan</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>delivery</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>mail</artifactId></dependency>

@@ -81,6 +81,8 @@ import org.posthouse.migration.ImportCalls;
 import org.posthouse.migration.NodeImports;
 import org.posthouse.migration.OldServers;
 import org.posthouse.migration.RemoteLogins;
+import org.posthouse.nntp.NewsType;
+import org.posthouse.nntp.NodeFeeds;
 import org.posthouse.pop3.Pop3Type;
 import org.posthouse.quarantine.Quarantines;
 import org.posthouse.quarantine.learning.JunkMoves;
@@ -103,9 +105,6 @@ import org.posthouse.services.health.Readings;
 import org.posthouse.services.machine.NodeSetup;
 import org.posthouse.services.machine.SameMachine;
 import org.posthouse.services.machine.SystemdNotify;
-import org.posthouse.services.protocol.NewsType;
-import org.posthouse.services.protocol.NodeFeeds;
-import org.posthouse.services.protocol.WarmUp;
 import org.posthouse.services.store.NodeBackups;
 import org.posthouse.session.ClientAccess;
 import org.posthouse.session.CurrentOffer;
@@ -283,7 +282,7 @@ public final class NodeProcess {
         features.add(new VacationReplies(
                 steps.outgoing(), () -> node.image().directory(), node.clock().stamps()));
         PeerIdentity identity = PeerIdentity.load(tls);
-        NodeFeeds feeds = new NodeFeeds(this::image, secrets, way, egress, scanners);
+        NodeFeeds feeds = new NodeFeeds(node, secrets, egress.hosts(), scanners);
         features.add(new NewsType(node, clients, book, stores, feeds));
         Audit audit = AuditService.log(node);
         NodeAccess signIns = new NodeAccess(node, audit, directory, secrets, access);

@@ -11,6 +11,7 @@ import java.util.concurrent.Callable;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.app.FrontEndProcess;
 import org.posthouse.app.NodeProcess;
+import org.posthouse.app.WarmUp;
 import org.posthouse.cluster.GroupState;
 import org.posthouse.cluster.change.Command.AddUser;
 import org.posthouse.cluster.change.Command.Move;
@@ -21,7 +22,6 @@ import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.DetachedProcesses;
 import org.posthouse.services.machine.SampleCluster;
 import org.posthouse.services.machine.SampleCluster.ClientPorts;
-import org.posthouse.services.protocol.WarmUp;
 import picocli.CommandLine.Command;
 
 /// `posthouse rehearse`: what the launcher runs once after a build, so that the JVM can write its AOT cache (JEP 514):

@@ -17,6 +17,8 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.feature.secrets.Keyring;
 import org.posthouse.http.ProblemType;
 import org.posthouse.nntp.FeedStatus;
+import org.posthouse.nntp.FeedTable;
+import org.posthouse.nntp.NodeFeeds;
 import org.posthouse.nntp.Peer;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Done;
@@ -28,8 +30,6 @@ import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.client.Failures.UnknownNameException;
-import org.posthouse.services.protocol.FeedTable;
-import org.posthouse.services.protocol.NodeFeeds;
 import org.posthouse.services.text.Reports;
 import org.posthouse.services.text.TextTable;
 
@@ -104,7 +104,7 @@ public final class FeedOperations {
                             ProblemType.ALREADY_EXISTS,
                             "there is a feed " + wanted.name() + " already; --replace replaces it");
                 }
-                Peer peer = wanted.peer(image, control.call(NodeFeeds::names), before, System.currentTimeMillis());
+                Peer peer = wanted.peer(image, NodeFeeds.names(control.calls()), before, System.currentTimeMillis());
                 requireRoom(peer, others); // mistakes are told before a password is asked for
                 String sealed = peer.out().user().isEmpty() ? "" : sealedPassword(control);
                 return call.submit(FeedTable.put(image, peer, sealed));
@@ -164,7 +164,7 @@ public final class FeedOperations {
             ClusterControl control = call.control();
             ClusterImage image = call.image();
             List<Peer> peers = FeedTable.all(image);
-            Map<String, String> names = peers.isEmpty() ? Map.of() : control.call(NodeFeeds::names);
+            Map<String, String> names = peers.isEmpty() ? Map.of() : NodeFeeds.names(control.calls());
             Map<String, FeedStatus> states = new HashMap<>();
             peers.stream()
                     .filter(Peer::fed)
@@ -189,7 +189,7 @@ public final class FeedOperations {
     private static List<FeedStatus> ask(Invocation call, ClusterImage image, String group, String server) {
         try {
             String owner = Calls.ownerOf(image, server);
-            return NodeFeeds.status(call.control().own(owner), group);
+            return NodeFeeds.status(call.control().calls(), owner, group);
         } catch (IOException e) {
             call.tell("Cannot get the feed status of " + server + ": " + e.getMessage());
             return List.of();

@@ -1,7 +1,5 @@
-package org.posthouse.services.protocol;
+package org.posthouse.nntp;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.NewsOffer;
@@ -9,7 +7,6 @@ import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.feature.RegistryTable;
-import org.posthouse.nntp.Peer;
 
 /// News peers in the registry, by the name of their feed. An entry's secret is our password at that peer. Its
 /// account is kept by [User#storedAs], which whoever gets the address next does not have.
@@ -17,14 +14,13 @@ public final class FeedTable {
     public static final String NAME = "news-feeds";
     public static final int FEEDS_MAX = 100;
     private static final RegistryTable<Peer> TABLE = new RegistryTable<>(NAME, Peer.class);
-    static final ObjectMapper JSON = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
-    /// In place of an account that was removed. Nobody logs in so.
+    /// Stands for an account that was removed. Nobody can log in with this name.
     public static final String REMOVED = "(removed)";
 
     private FeedTable() {}
 
-    /// By name, each with the address that its account has now.
+    /// Returns the peers by name, each with its account's current address.
     public static List<Peer> all(ClusterImage image) {
         return TABLE.all(image)
                 .map(peer -> peer.in().account().isEmpty()
@@ -56,7 +52,7 @@ public final class FeedTable {
                 "feed " + name + " is removed", Write.remove(NAME, name), Write.remove(NewsOffer.CLEAR_LOGINS, name));
     }
 
-    /// What front ends are told of it; `""` for nothing.
+    /// Returns what front ends are told of a peer's login in the clear; `""` for nothing.
     public static String clearLogin(Peer peer) {
         return peer.in().loginInClear()
                 ? new NewsOffer.ClearLogin(peer.in().account(), peer.in().from()).word()

@@ -1,4 +1,4 @@
-package org.posthouse.services.protocol;
+package org.posthouse.nntp;
 
 import java.io.IOException;
 import java.net.Socket;
@@ -6,38 +6,41 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
+import org.posthouse.calls.Calls;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Setting;
 import org.posthouse.delivery.AddressBook;
 import org.posthouse.delivery.engines.ContentScanners;
 import org.posthouse.directory.ProviderTls;
-import org.posthouse.dns.DnsClient;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.feature.ServiceContext;
 import org.posthouse.feature.secrets.Keyring;
 import org.posthouse.feature.secrets.Secrets;
-import org.posthouse.link.Link;
-import org.posthouse.link.LinkService;
-import org.posthouse.link.Opening;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.call.Codec;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.RequestCodec;
 import org.posthouse.mailstore.StoreException;
-import org.posthouse.nntp.ArticleScan;
-import org.posthouse.nntp.FeedStatus;
-import org.posthouse.nntp.Intake;
-import org.posthouse.nntp.NewsSite;
-import org.posthouse.nntp.Peer;
-import org.posthouse.transport.Dialer;
-import org.posthouse.transport.WayOut;
 import org.posthouse.transport.node.HostDialer;
-import org.posthouse.wire.TrustedClock;
+import org.posthouse.wire.JsonMappers;
 
-/// Gives the news of each virtual server on this node its peers, its way out and its content scanner. Tells operators
-/// how the feeds do: call `feeds` with the field `virtual-server`, answered by a list of [FeedStatus] in JSON.
-/// Without that field it answers with [ClusterImage#names], which the image of an operator lacks.
-public final class NodeFeeds implements LinkService {
-    public static final String KIND = "feeds";
+/// Gives the news of each virtual server on this node its peers, its way out and its content scanner.
+public final class NodeFeeds {
+    private static final String SERVER = "virtual-server";
+
+    /// Answers with the [FeedStatus] list of a virtual server, in JSON. Without a virtual server it answers with
+    /// [ClusterImage#names], which the image of an operator lacks.
+    static final LinkCall<Optional<String>, byte[]> CALL = LinkCall.of(
+                    "feeds",
+                    RequestCodec.<Optional<String>>fields(
+                            server -> server.map(name -> Map.of(SERVER, name)).orElse(Map.of()),
+                            head -> Optional.ofNullable(head.fields().get(SERVER))),
+                    Codec.BYTES)
+            .from(LinkServices::nodesAndOperators)
+            .mayRepeat()
+            .within(Duration.ofSeconds(10));
 
     static final Setting<Duration> CUT_OFF = Setting.ofResource(
                     "cut-off-days",
@@ -51,29 +54,20 @@ public final class NodeFeeds implements LinkService {
             .as("on"::equals)
             .live();
 
-    private static final String SERVER = "virtual-server";
-    private static final Duration DEADLINE = Duration.ofSeconds(10);
-
-    private final Supplier<ClusterImage> image;
+    private final LocalNode node;
     private final Secrets secrets;
     private final HostDialer dialer;
     private final ContentScanners scanners;
     private final Map<String, Intake> online = new ConcurrentHashMap<>();
 
-    /// @param dialer from where mail leaves, so that a peer sees the addresses that it was given
-    public NodeFeeds(
-            Supplier<ClusterImage> image,
-            Secrets secrets,
-            Supplier<WayOut> way,
-            Dialer dialer,
-            ContentScanners scanners) {
-        this.image = image;
+    /// @param dialer connects from where mail leaves, so that a peer sees the addresses that it was given
+    public NodeFeeds(LocalNode node, Secrets secrets, HostDialer dialer, ContentScanners scanners) {
+        this.node = node;
         this.secrets = secrets;
-        this.dialer = new HostDialer(new DnsClient(() -> way.get().nameServers(), DEADLINE), dialer);
+        this.dialer = dialer;
         this.scanners = scanners;
     }
 
-    /// For a resource `news`.
     Intake intake(ServiceContext context, AddressBook addresses) {
         var settings = new Intake.Settings(
                 context.properties().get(NewsType.PATH_NAME),
@@ -83,10 +77,10 @@ public final class NodeFeeds implements LinkService {
                 context.store(),
                 settings,
                 new Site(context, addresses),
-                TrustedClock.system().stamps());
+                node.clock().stamps());
     }
 
-    /// Its resource begins to serve, or does not any more.
+    /// Starts or stops the feeds of a virtual server.
     void serving(String virtualServer, Intake intake, boolean now) {
         if (now) {
             intake.begin();
@@ -107,34 +101,27 @@ public final class NodeFeeds implements LinkService {
         return intake == null ? List.of() : intake.failing();
     }
 
-    @Override
-    public byte[] call(Link from, Opening head, byte[] request) throws IOException {
-        if (!head.fields().containsKey(SERVER)) {
-            return FeedTable.JSON.writeValueAsBytes(image.get().names());
+    byte[] answer(Optional<String> virtualServer) throws IOException {
+        if (virtualServer.isEmpty()) {
+            return JsonMappers.DATA.writeValueAsBytes(node.image().names());
         }
-        Intake intake = online.get(head.field(SERVER));
-        if (intake == null) {
-            throw new IOException("news is not online");
-        }
+        Intake intake = online(virtualServer.get()).orElseThrow(() -> new IOException("news is not online"));
         try {
-            return FeedTable.JSON.writeValueAsBytes(intake.status());
+            return JsonMappers.DATA.writeValueAsBytes(intake.status());
         } catch (StoreException e) {
             throw new IOException(e.getMessage(), e);
         }
     }
 
-    /// Asks any node what the virtual servers that were renamed are called, by their storage groups.
-    public static Map<String, String> names(Link node) throws IOException {
-        return FeedTable.JSON
-                .readerForMapOf(String.class)
-                .readValue(node.call(new Opening(KIND, new TreeMap<>()), new byte[0], DEADLINE));
+    /// Asks any node for the names of renamed virtual servers, by their storage groups.
+    public static Map<String, String> names(Calls calls) throws IOException {
+        return JsonMappers.DATA.readerForMapOf(String.class).readValue(calls.call(CALL, Optional.empty()));
     }
 
-    /// Asks the owner of a virtual server.
-    public static List<FeedStatus> status(Link owner, String virtualServer) throws IOException {
-        byte[] answer =
-                owner.call(new Opening(KIND, new TreeMap<>(Map.of(SERVER, virtualServer))), new byte[0], DEADLINE);
-        return List.of(FeedTable.JSON.readValue(answer, FeedStatus[].class));
+    /// Asks the owner of a virtual server how its feeds do.
+    public static List<FeedStatus> status(Calls calls, String owner, String virtualServer) throws IOException {
+        byte[] answer = calls.callNode(owner, CALL, Optional.of(virtualServer));
+        return List.of(JsonMappers.DATA.readValue(answer, FeedStatus[].class));
     }
 
     private final class Site implements NewsSite {
@@ -150,7 +137,7 @@ public final class NodeFeeds implements LinkService {
 
         @Override
         public synchronized List<Peer> peers() {
-            ClusterImage now = image.get();
+            ClusterImage now = node.image();
             if (now.version() != version) {
                 peers = FeedTable.all(now).stream()
                         .filter(peer -> peer.virtualServer().equals(context.virtualServer()))
@@ -170,10 +157,10 @@ public final class NodeFeeds implements LinkService {
             return ProviderTls.context(to.authorities());
         }
 
-        /// Not that of a feed which has replaced this one, and may go to another host.
+        /// Never returns the password of a feed that has replaced this one, which may go to another host.
         @Override
         public String password(Peer peer) throws IOException {
-            ClusterImage now = image.get();
+            ClusterImage now = node.image();
             if (!FeedTable.all(now).contains(peer)) {
                 throw new IOException("the feed was changed");
             }

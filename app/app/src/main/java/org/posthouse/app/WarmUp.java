@@ -1,4 +1,4 @@
-package org.posthouse.services.protocol;
+package org.posthouse.app;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -49,10 +49,9 @@ public final class WarmUp {
 
     private WarmUp() {}
 
-    /// Some time after the start of a node's process; at once it would only be in the way. On a thread of its own: it
-    /// keeps one busy for a second or two. Nodes that were started together on one machine do it one after the
-    /// other, or they would not hear each other for lack of a processor.
-    public static void later(NodeSetup setup, Supplier<ClusterImage> image) {
+    /// Warms up on a thread of its own, some time after the node has started. Nodes that were started together on one
+    /// machine take turns, or they would lack the processor time to hear each other.
+    static void later(NodeSetup setup, Supplier<ClusterImage> image) {
         Executor own = Thread.ofPlatform().daemon().name(NAME)::start;
         own.execute(CipherSpeed::warmUp); // at once, since a node that starts usually has to catch up
         long after = AFTER_SECONDS + APART_SECONDS * Math.floorMod(setup.name().hashCode(), TIMES);
@@ -88,7 +87,7 @@ public final class WarmUp {
                 .count();
     }
 
-    /// That takes a second in a process that has never done it.
+    /// A process's first password check takes a second.
     private static void checkPassword() {
         new PasswordVerifier(System::nanoTime, new SecureRandom()).waste(NAME);
     }
@@ -111,7 +110,7 @@ public final class WarmUp {
         });
     }
 
-    /// One whose owner is lost after each answer.
+    /// Runs a session whose owner is lost after each answer.
     private static void session(ImapServer server, Login login) throws IOException {
         Credentials user = new Credentials(USER, new Secret.Password(""));
         ScriptedSession session = new ScriptedSession(server, login, user, script());

@@ -1,4 +1,4 @@
-package org.posthouse.services.protocol;
+package org.posthouse.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package org.posthouse.services.protocol;
+package org.posthouse.nntp;
 
 import java.io.IOException;
 import java.util.List;
@@ -11,24 +11,18 @@ import org.posthouse.cluster.Setting;
 import org.posthouse.delivery.AddressBook;
 import org.posthouse.feature.LocalNode;
 import org.posthouse.feature.ServiceContext;
-import org.posthouse.link.LinkServices;
 import org.posthouse.link.call.Offer;
 import org.posthouse.login.ScramSalt;
-import org.posthouse.nntp.Intake;
-import org.posthouse.nntp.NewsServer;
-import org.posthouse.nntp.OtherServers;
-import org.posthouse.nntp.Overviews;
 import org.posthouse.session.ClientAccess;
 import org.posthouse.session.Login;
 import org.posthouse.session.SessionType;
 import org.posthouse.session.TicketRule;
 import org.posthouse.sharing.ClusterStores;
 import org.posthouse.sharing.HomeServer;
-import org.posthouse.wire.TrustedClock;
 
 /// The resource type `news`.
 public final class NewsType extends SessionType {
-    /// It has no default: whatever that followed could change, and the Message-IDs that were made of it would too.
+    /// The path name has no default: Message-IDs are made of it, so it must not change with anything else.
     public static final String PATH_NAME = "path-name";
 
     private static final List<Setting<?>> PROPERTIES = List.of(
@@ -69,7 +63,7 @@ public final class NewsType extends SessionType {
                         context.properties().get(PATH_NAME),
                         intake,
                         overviews,
-                        TrustedClock.system().stamps())
+                        node.clock().stamps())
                 .across(new OtherServers(new HomeServer(stores, context.virtualServer()), this::pathName));
         return new Sessions(context, server, new MovedIn(access.login(context)), NewsServer::farewell) {
             @Override
@@ -83,7 +77,7 @@ public final class NewsType extends SessionType {
     public List<Offer> calls() {
         return List.of(
                 streams(new NewsServer(access.rules(), _ -> List.of()), Optional.of(NewsServer.NOT_OFFERED)),
-                Offer.streams(NodeFeeds.KIND, LinkServices::nodesAndOperators, feeds));
+                NodeFeeds.CALL.answeredBy((_, virtualServer) -> feeds.answer(virtualServer)));
     }
 
     private Optional<String> pathName(String virtualServer) {
@@ -94,7 +88,7 @@ public final class NewsType extends SessionType {
                 .findFirst();
     }
 
-    /// Nobody is passed on to an old server: that has a user's mail, and not the newsgroups.
+    /// Passes nobody on to an old server, which has a user's mail but not the newsgroups.
     private record MovedIn(Login usual) implements Login {
         @Override
         public Outcome logIn(Attempt attempt) {

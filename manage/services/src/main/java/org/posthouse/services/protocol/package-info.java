@@ -1,2 +1,0 @@
-/// The mail protocols as resource types.
-package org.posthouse.services.protocol;
