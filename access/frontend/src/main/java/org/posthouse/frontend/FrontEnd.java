@@ -18,10 +18,10 @@ import org.posthouse.cluster.ClientProtocol.Port;
 import org.posthouse.cluster.LoginOffer;
 import org.posthouse.delivery.SpoolSpace;
 import org.posthouse.imap.ImapServer;
+import org.posthouse.link.FrontEndHeartbeat;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkServices;
 import org.posthouse.link.Links;
-import org.posthouse.link.Opening;
 import org.posthouse.link.PeerIdentity;
 import org.posthouse.link.Tunnel;
 import org.posthouse.login.LoginFailure;
@@ -44,18 +44,10 @@ import org.slf4j.LoggerFactory;
 /// A front end: listeners for mail clients, a standing link to every node, and the table of who owns what. It
 /// holds no state worth saving; any number of front ends run, each able to serve any user.
 public final class FrontEnd implements AutoCloseable {
-    /// Kind of the notice with which it reports itself to all nodes. Fields: `name`, `pid`, `address`, one for each
-    /// port by its word (`smtp`, `submission`, `imap`, `imaps`), `sessions`, `connections`; of the public addresses
-    /// `holds` and `unable`, with commas between, and `trouble`; `certificate-ends`,
-    /// milliseconds since 1970; `shut`, whether it lets nobody in; `helo`, its host name, while it makes
-    /// connections for nodes; `routes`, see [Routes#usable].
-    public static final String HEARTBEAT_KIND = "front-end";
-
     /// Another front end has the address already.
     private static final Duration LEAVE_DEADLINE = Duration.ofMillis(300);
 
     private static final Duration CLOSE_DEADLINE = Duration.ofSeconds(2);
-    private static final byte[] NOTHING = new byte[0];
     private static final Logger log = LoggerFactory.getLogger(FrontEnd.class);
 
     private final FrontEndSettings settings;
@@ -313,9 +305,8 @@ public final class FrontEnd implements AutoCloseable {
         fields.put("trouble", has.trouble());
         fields.put(
                 "certificate-ends", Long.toString(links.certificate().expires().toEpochMilli()));
-        Opening heartbeat = new Opening(HEARTBEAT_KIND, fields);
         for (Link link : links.standing()) {
-            if (!link.notice(heartbeat, NOTHING)) {
+            if (!FrontEndHeartbeat.NOTICE.send(link, fields)) {
                 log.debug("A heartbeat to {} was dropped.", link.peer());
             }
         }

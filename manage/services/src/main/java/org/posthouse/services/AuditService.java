@@ -24,6 +24,7 @@ import org.posthouse.link.LinkService;
 import org.posthouse.link.LinkServices;
 import org.posthouse.link.LinkStream;
 import org.posthouse.link.Opening;
+import org.posthouse.link.call.CallContext;
 
 /// The audit log for the command line. A node records each change of the image itself, whatever the operator's program
 /// says; who it is and from where comes from the link.
@@ -82,10 +83,14 @@ public record AuditService(Audit audit) implements LinkService, OperatorSubmissi
     }
 
     @Override
-    public Reply submit(Link from, Opening head, ClusterImage image, Command command, OperatorSubmissions.Next next)
+    public Reply submit(CallContext caller, ClusterImage image, Command command, OperatorSubmissions.Next next)
             throws IOException {
         Command given = command instanceof Command.Request request ? request.command() : command;
-        AuditEntry action = action(from, head, given.getClass().getSimpleName());
+        Link from = caller.remote();
+        AuditEntry action = action(
+                from,
+                new Opening(KIND, new TreeMap<>(caller.fields())),
+                given.getClass().getSimpleName());
         if (!LinkServices.operators(from.peer()) && CommandRules.touchesAdministrator(image, command)) {
             String refusal = "a restricted operator may not change the account of a cluster administrator";
             audit.record(action.ended(AuditEntry.DENIED, refusal));

@@ -3,6 +3,7 @@ package org.posthouse.agent;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.posthouse.agent.validation.NodeTest;
 import org.posthouse.agent.validation.NodeTests;
@@ -10,17 +11,35 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.link.Link;
-import org.posthouse.link.Opening;
+import org.posthouse.link.call.LinkCall;
 
 /// The cluster service as the command line uses it: over a link to any node.
 public final class ClusterClient {
     private static final Duration STATUS_MAX = Duration.ofSeconds(3);
 
-    private final Link link;
+    private static final Duration MARGIN = Duration.ofSeconds(1);
 
-    /// Over this link, which stays the caller's.
+    private final Sender sender;
+
+    /// Takes a call to a node.
+    public interface Sender {
+        <Q, A> A call(LinkCall<Q, A> call, Q request) throws IOException;
+    }
+
+    private record OverLink(Link link) implements Sender {
+        @Override
+        public <Q, A> A call(LinkCall<Q, A> call, Q request) throws IOException {
+            return call.ask(link, request);
+        }
+    }
+
+    /// @param link stays the caller's to close
     public ClusterClient(Link link) {
-        this.link = link;
+        this(new OverLink(link));
+    }
+
+    public ClusterClient(Sender sender) {
+        this.sender = sender;
     }
 
     /// Has the coordinator decide a command; the node that is asked keeps trying until the deadline.
@@ -31,31 +50,26 @@ public final class ClusterClient {
         return submit(command, Map.of(), deadline);
     }
 
-    /// The same, with fields for [OperatorSubmissions].
+    /// Submits a command with fields for [OperatorSubmissions].
     public Reply submit(Command command, Map<String, String> about, Duration deadline) throws IOException {
         TreeMap<String, String> fields = new TreeMap<>(about);
-        fields.put(ControlServices.DEADLINE_FIELD, Long.toString(deadline.toMillis()));
-        byte[] answer = link.call(
-                new Opening(ClusterMember.SUBMIT, fields), Json.bytes(command), deadline.plus(Duration.ofSeconds(1)));
-        return Json.read(answer, Reply.class);
+        fields.putAll(ControlServices.deadlineField(deadline));
+        return sender.call(
+                ControlServices.SUBMIT.within(deadline.plus(MARGIN)), new ControlServices.Submission(command, fields));
     }
 
     /// The image, by a linearizable read.
     ///
     /// @throws IOException if the cluster group did not answer in time
     public ClusterImage image(Duration deadline) throws IOException {
-        TreeMap<String, String> fields = new TreeMap<>();
-        fields.put(ControlServices.DEADLINE_FIELD, Long.toString(deadline.toMillis()));
-        byte[] answer =
-                link.call(new Opening(ClusterMember.IMAGE, fields), new byte[0], deadline.plus(Duration.ofSeconds(1)));
-        return Json.read(Compressed.unpack(answer), ClusterImage.class);
+        return sender.call(ControlServices.IMAGE.within(deadline.plus(MARGIN)), deadline);
     }
 
     /// Has a node make a test of itself; the node of this link passes it on if it is another.
     ///
     /// @throws IOException if the node does not answer in time
     public byte[] validate(String node, NodeTest test) throws IOException {
-        return NodeTests.ask(link, node, test);
+        return sender.call(NodeTests.CALL.within(test.most()), new NodeTests.Order(Optional.of(node), test.text()));
     }
 
     /// How the cluster stands, as that node gathers it; also without a quorum.
@@ -63,11 +77,10 @@ public final class ClusterClient {
         return StatusReport.parse(statusJson(STATUS_MAX));
     }
 
-    /// The same, unparsed.
+    /// Returns the status unparsed.
     public byte[] statusJson(Duration deadline) throws IOException {
-        Opening request = new Opening(
-                StatusGatherer.KIND,
-                new TreeMap<>(Map.of(StatusGatherer.CONDITIONS_FIELD, "true", Hazards.FIELD, "true")));
-        return Compressed.unpack(link.call(request, new byte[0], deadline));
+        return sender.call(
+                ControlServices.STATUS.within(deadline),
+                Map.of(StatusGatherer.CONDITIONS_FIELD, "true", Hazards.FIELD, "true"));
     }
 }

@@ -2,11 +2,10 @@ package org.posthouse.agent;
 
 import java.io.IOException;
 import java.net.SocketTimeoutException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -23,7 +22,6 @@ import org.posthouse.cluster.node.ReplayEnd;
 import org.posthouse.cluster.node.ReplicaView;
 import org.posthouse.link.Link;
 import org.posthouse.link.Links;
-import org.posthouse.link.Opening;
 import org.posthouse.replication.GroupListener;
 import org.posthouse.replication.GroupMember;
 import org.posthouse.replication.GroupName;
@@ -38,9 +36,6 @@ import org.slf4j.LoggerFactory;
 /// This node's membership in the cluster group: drives the [MembershipMachine], starts the coordinator while the
 /// replica leads, and takes commands and reads to whichever node coordinates.
 public final class ClusterMember implements AutoCloseable {
-    static final String SUBMIT = "submit";
-    static final String IMAGE = "image";
-    static final String VERSION_FIELD = "version-only";
     static final String HOPS_FIELD = "hops";
     static final GroupName GROUP = new GroupName(ClusterImage.CLUSTER_GROUP);
 
@@ -363,15 +358,13 @@ public final class ClusterMember implements AutoCloseable {
                 throw new IOException("interrupted", e);
             }
         }
-        TreeMap<String, String> fields = new TreeMap<>();
-        fields.put(HOPS_FIELD, Integer.toString(hops + 1));
-        fields.put(Heartbeats.CLUSTER_FIELD, clusterId());
-        byte[] request = Json.bytes(command);
+        var given = new ControlServices.Submission(
+                command, Map.of(HOPS_FIELD, Integer.toString(hops + 1), Heartbeats.CLUSTER_FIELD, clusterId()));
         IOException last = new IOException("this node knows no coordinator at present");
         if (hops < HOPS_MAX) {
             for (Link link : towardsLeader(hops)) {
                 try {
-                    return Json.read(link.call(new Opening(SUBMIT, fields), request, deadline), Reply.class);
+                    return ControlServices.SUBMIT.within(deadline).ask(link, given);
                 } catch (IOException e) {
                     last = e;
                 }
@@ -423,10 +416,7 @@ public final class ClusterMember implements AutoCloseable {
         String leader = leader().orElseThrow(() -> new IOException("this node knows no coordinator at present"));
         Link link = links.link("node:" + leader)
                 .orElseThrow(() -> new IOException("there is no link to the coordinator " + leader));
-        TreeMap<String, String> fields = new TreeMap<>();
-        fields.put(VERSION_FIELD, "true");
-        byte[] answer = link.call(new Opening(IMAGE, fields), new byte[0], deadline);
-        return Long.parseLong(new String(answer, StandardCharsets.US_ASCII));
+        return ControlServices.VERSION.within(deadline).ask(link, null);
     }
 
     /// The version of the image here, on a node that certainly led the cluster group at some instant after the call.

@@ -1,23 +1,53 @@
 package org.posthouse.agent;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.change.RestrictedRole;
 import org.posthouse.link.Link;
-import org.posthouse.link.LinkService;
 import org.posthouse.link.LinkServices;
-import org.posthouse.link.Opening;
+import org.posthouse.link.call.CallContext;
+import org.posthouse.link.call.Codec;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.RequestCodec;
 
 /// The calls that an agent answers: `submit`, `image`, `status`.
 final class ControlServices {
-    static final String DEADLINE_FIELD = "deadline-millis";
+    static final LinkCall<Submission, Reply> SUBMIT = declare(
+            "submit",
+            new RequestCodec<>(
+                    given -> new RequestCodec.Encoded(given.fields(), Json.bytes(given.command())),
+                    (head, body) -> new Submission(Json.read(body, Command.class), head.fields())),
+            Json.codec(Reply.class));
+
+    /// Reads the image linearizably, within the time that the request gives.
+    static final LinkCall<Duration, ClusterImage> IMAGE = declare(
+            "image",
+            RequestCodec.fields(ControlServices::deadlineField, head -> deadline(head.fields())),
+            Compressed.codec(Json.codec(ClusterImage.class)));
+
+    private static final String VERSION_FIELD = "version-only";
+
+    /// Asks the coordinator for the version of its image.
+    static final LinkCall<Void, Long> VERSION = declare(
+            IMAGE.name(),
+            RequestCodec.fields(_ -> Map.of(VERSION_FIELD, "true"), _ -> null),
+            Codec.text(String::valueOf, Long::valueOf));
+
+    /// Has a node gather the cluster's status, as JSON. The fields select optional parts.
+    static final LinkCall<Map<String, String>, byte[]> STATUS =
+            declare("status", RequestCodec.FIELDS, Compressed.codec(Codec.BYTES));
+
+    /// Asks a node for its own part of the status. The fields must include [StatusGatherer#LOCAL_FIELD].
+    static final LinkCall<Map<String, String>, StatusGatherer.Local> LOCAL_STATUS =
+            declare(STATUS.name(), RequestCodec.FIELDS, Json.codec(StatusGatherer.Local.class));
+
+    private static final String DEADLINE_FIELD = "deadline-millis";
     private static final Duration HOP_MAX = Duration.ofSeconds(3);
     private static final Duration DEADLINE_MAX = Duration.ofSeconds(60);
     private static final Duration VERSION_MAX = Duration.ofMillis(500);
@@ -27,7 +57,20 @@ final class ControlServices {
             + " virtual servers to move, make or take away. Ask that service (Pacemaker: 'crm_resource --move',"
             + " 'crm resource stop')";
 
+    /// @param fields an operator's deadline and audit fields, or a node's cluster id and count of hops
+    record Submission(Command command, Map<String, String> fields) {}
+
     private ControlServices() {}
+
+    private static <Q, A> LinkCall<Q, A> declare(String name, RequestCodec<Q> request, Codec<A> result) {
+        return LinkCall.of(name, request, result)
+                .from(LinkServices::nodesAndOperators)
+                .mayRepeat();
+    }
+
+    static Map<String, String> deadlineField(Duration deadline) {
+        return Map.of(DEADLINE_FIELD, Long.toString(deadline.toMillis()));
+    }
 
     /// @param ownershipAuthority says who decides what runs where
     static void register(
@@ -36,75 +79,63 @@ final class ControlServices {
             StatusGatherer status,
             OwnershipAuthority ownershipAuthority,
             Supplier<OperatorSubmissions> around) {
-        services.registerVital(ClusterMember.SUBMIT, LinkServices::nodesAndOperators, new LinkService() {
-            @Override
-            public byte[] call(Link from, Opening head, byte[] request) throws IOException {
-                return submit(cluster, ownershipAuthority, around.get(), from, head, request);
-            }
-        });
-        services.registerVital(ClusterMember.IMAGE, LinkServices::nodesAndOperators, new LinkService() {
-            @Override
-            public byte[] call(Link from, Opening head, byte[] request) throws IOException {
-                if (head.fields().containsKey(ClusterMember.VERSION_FIELD)) {
-                    long version = cluster.confirmedVersion(VERSION_MAX);
-                    return Long.toString(version).getBytes(StandardCharsets.US_ASCII);
-                }
-                ClusterImage image = newestFor(from, cluster, deadline(head));
-                boolean operator = !LinkServices.nodes(from.peer());
-                return Compressed.pack(Json.bytes(operator ? image.named() : image));
-            }
-        });
-        services.registerVital(StatusGatherer.KIND, LinkServices::nodesAndOperators, new LinkService() {
-            @Override
-            public byte[] call(Link from, Opening head, byte[] request) throws IOException {
-                Set<String> fields = head.fields().keySet();
-                return fields.contains(StatusGatherer.LOCAL_FIELD)
-                        ? Json.bytes(status.local(fields))
-                        : Compressed.pack(status.gather(
-                                        fields.contains(StatusGatherer.CONDITIONS_FIELD),
-                                        fields.contains(Hazards.FIELD))
-                                .json());
-            }
-        });
+        SUBMIT.answeredBy((caller, given) -> submit(cluster, ownershipAuthority, around.get(), caller, given.command()))
+                .vital()
+                .register(services);
+        IMAGE.answeredBy((caller, deadline) -> {
+                    ClusterImage image = newestFor(caller.remote(), cluster, deadline);
+                    return LinkServices.nodes(caller.peer()) ? image : image.named();
+                })
+                .or(
+                        head -> head.containsKey(VERSION_FIELD),
+                        VERSION.answeredBy((_, _) -> cluster.confirmedVersion(VERSION_MAX)))
+                .vital()
+                .register(services);
+        STATUS.answeredBy((_, parts) -> status.gather(
+                                parts.containsKey(StatusGatherer.CONDITIONS_FIELD), parts.containsKey(Hazards.FIELD))
+                        .json())
+                .or(
+                        head -> head.containsKey(StatusGatherer.LOCAL_FIELD),
+                        LOCAL_STATUS.answeredBy((_, parts) -> status.local(parts.keySet())))
+                .vital()
+                .register(services);
     }
 
-    private static byte[] submit(
+    private static Reply submit(
             ClusterMember cluster,
             OwnershipAuthority ownershipAuthority,
             OperatorSubmissions around,
-            Link from,
-            Opening head,
-            byte[] request)
+            CallContext caller,
+            Command command)
             throws IOException {
-        String theirs = head.fields().getOrDefault(Heartbeats.CLUSTER_FIELD, cluster.clusterId());
+        Link from = caller.remote();
+        String theirs = caller.fields().getOrDefault(Heartbeats.CLUSTER_FIELD, cluster.clusterId());
         if (!theirs.equals(cluster.clusterId())) {
             throw new IOException(from.peer() + " is in the cluster with id " + theirs + ", this node in "
                     + cluster.clusterId() + ": one of them was left behind when the cluster was recovered");
         }
-        Command command = Json.read(request, Command.class);
         if (!allowed(command, from.peer())) {
             throw new IOException(from.peer() + " may not give this command");
         }
         Optional<String> forbidden =
                 LinkServices.nodesAndFullOperators(from.peer()) ? Optional.empty() : RestrictedRole.forbids(command);
         if (forbidden.isPresent()) {
-            return Json.bytes(Reply.refused("a restricted operator may not " + forbidden.get()));
+            return Reply.refused("a restricted operator may not " + forbidden.get());
         }
         if (ownershipAuthority.decider() == OwnershipAuthority.Decider.OUTSIDE
                 && command.origin() == Command.Origin.PLACING_OPERATOR) {
-            return Json.bytes(Reply.refused(NOT_PLACED_HERE));
+            return Reply.refused(NOT_PLACED_HERE);
         }
-        long end = System.nanoTime() + deadline(head).toNanos();
+        Duration deadline = deadline(caller.fields());
+        long end = System.nanoTime() + deadline.toNanos();
         if (!LinkServices.nodes(from.peer())) {
-            ClusterImage image = newestFor(from, cluster, deadline(head));
-            return Json.bytes(
-                    around.submit(from, head, image, command, () -> cluster.submit(command, ClusterReplica.left(end))));
+            ClusterImage image = newestFor(from, cluster, deadline);
+            return around.submit(caller, image, command, () -> cluster.submit(command, ClusterReplica.left(end)));
         }
-        String hops = head.fields().get(ClusterMember.HOPS_FIELD);
-        return Json.bytes(
-                hops == null
-                        ? cluster.submit(command, ClusterReplica.left(end))
-                        : cluster.submitOnce(command, Integer.parseInt(hops), HOP_MAX));
+        String hops = caller.fields().get(ClusterMember.HOPS_FIELD);
+        return hops == null
+                ? cluster.submit(command, ClusterReplica.left(end))
+                : cluster.submitOnce(command, Integer.parseInt(hops), HOP_MAX);
     }
 
     /// The newest image, if that does not refuse the peer: a node that has just started, or was away, takes the link of
@@ -127,8 +158,8 @@ final class ControlServices {
         };
     }
 
-    private static Duration deadline(Opening head) {
-        String millis = head.fields().get(DEADLINE_FIELD);
+    private static Duration deadline(Map<String, String> fields) {
+        String millis = fields.get(DEADLINE_FIELD);
         Duration asked = millis == null ? HOP_MAX : Duration.ofMillis(Long.parseLong(millis));
         return asked.compareTo(DEADLINE_MAX) < 0 ? asked : DEADLINE_MAX;
     }

@@ -20,20 +20,12 @@ import org.posthouse.cluster.FrontEnds;
 import org.posthouse.cluster.heartbeat.Facts;
 import org.posthouse.feature.FrontEndExit;
 import org.posthouse.link.Link;
-import org.posthouse.link.LinkService;
-import org.posthouse.link.Opening;
 import org.posthouse.wire.LogText;
 import org.posthouse.wire.TrustedClock;
 
 /// Front ends as this node hears them: each tells all nodes every 150 ms that it is there, what it carries, and which
 /// of the public addresses it has. The coordinator decides by it who holds those.
-final class FrontEndTable implements LinkService {
-    /// Kind of the notice. Fields: `name`, `pid`, `address`, `sessions`, `connections`, one for each port; `holds`,
-    /// the public addresses that it has, `unable`, those that it cannot have, both with commas between, and
-    /// `trouble`, why; `certificate-ends`, milliseconds since 1970; `helo`, its host name, while it makes
-    /// connections for nodes.
-    static final String KIND = "front-end";
-
+final class FrontEndTable {
     /// Earlier than the coordinator gives its addresses to another.
     private static final long MISSED_AFTER_MILLIS = 300;
 
@@ -81,14 +73,14 @@ final class FrontEndTable implements LinkService {
         back = what;
     }
 
-    @Override
-    public void notice(Link from, Opening head, byte[] message) {
-        String name = head.fields().getOrDefault("name", "");
+    /// Takes a [FrontEndHeartbeat].
+    void hear(Link from, Map<String, String> told) {
+        String name = told.getOrDefault("name", "");
         if (!from.peer().equals(PEER + name)) {
             return; // It speaks for another one.
         }
         long now = millis.getAsLong();
-        Map<String, String> fields = new TreeMap<>(head.fields());
+        Map<String, String> fields = new TreeMap<>(told);
         fields.replaceAll((_, said) -> LogText.escaped(said)); // operators' terminals show it
         boolean missed;
         lock.lock();
@@ -100,7 +92,7 @@ final class FrontEndTable implements LinkService {
             FrontEndProcesses processes = before == null ? new FrontEndProcesses() : before.processes;
             processes.heard(from.peerAddress(), fields.getOrDefault("pid", ""), now);
             heard.put(name, new Heard(fields, from, now, processes));
-            routes.heard(name, head.fields().get(FrontEndRoutes.FIELD), now);
+            routes.heard(name, told.get(FrontEndRoutes.FIELD), now);
             missed = before == null || now - before.at > MISSED_AFTER_MILLIS;
         } finally {
             lock.unlock();

@@ -21,18 +21,27 @@ import org.posthouse.cluster.heartbeat.Facts;
 import org.posthouse.cluster.heartbeat.HeartbeatTable;
 import org.posthouse.cluster.node.HeartbeatExchange;
 import org.posthouse.link.Link;
-import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkServices;
 import org.posthouse.link.Links;
-import org.posthouse.link.Opening;
 import org.posthouse.link.PeerCertificate;
+import org.posthouse.link.call.LinkNotice;
+import org.posthouse.link.call.RequestCodec;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Drives the node's [HeartbeatExchange] over the links: every 150 ms, and at once when something changed.
-public final class Heartbeats implements LinkService, AutoCloseable {
-    static final String KIND = "heartbeat";
+public final class Heartbeats implements AutoCloseable {
     /// The id of the cluster that somebody is in. Earlier releases do not say it.
     static final String CLUSTER_FIELD = "cluster";
+
+    static final LinkNotice<Beat> NOTICE = new LinkNotice<>(
+            "heartbeat",
+            new RequestCodec<>(
+                    beat -> new RequestCodec.Encoded(
+                            Map.of(CLUSTER_FIELD, beat.cluster().orElseThrow()), beat.written()),
+                    (head, body) -> new Beat(Optional.ofNullable(head.fields().get(CLUSTER_FIELD)), body)),
+            LinkServices::nodes);
+
     private static final int GROUPS_PER_PAUSE = 3;
     private static final Logger LOG = LoggerFactory.getLogger(Heartbeats.class);
     private static final long BETWEEN_NUDGES_NANOS = TimeUnit.MILLISECONDS.toNanos(HeartbeatExchange.BETWEEN_MILLIS);
@@ -51,6 +60,9 @@ public final class Heartbeats implements LinkService, AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final HeartbeatExchange exchange = new HeartbeatExchange(millis()); // under lock, as all below
     private final SortedMap<String, Certificates.Certificate> certificates = new TreeMap<>();
+
+    /// @param written by the sender's [HeartbeatCodec], which has state and so is no part of the notice
+    record Beat(Optional<String> cluster, byte[] written) {}
 
     /// Begins with [#start].
     ///
@@ -99,21 +111,19 @@ public final class Heartbeats implements LinkService, AutoCloseable {
     }
 
     private void send(HeartbeatExchange.Send send) {
-        Opening head = new Opening(KIND, new TreeMap<>(Map.of(CLUSTER_FIELD, cluster)));
-        byte[] message = writer.write(send.heartbeat());
+        Beat beat = new Beat(Optional.of(cluster), writer.write(send.heartbeat()));
         List<Link> receivers = send.only()
                 .map(node -> links.link("node:" + node).stream().toList())
                 .orElseGet(links::standing);
         for (Link link : receivers) {
             if (vouched.test(link)) {
-                link.notice(head, message);
+                NOTICE.send(link, beat);
             }
         }
     }
 
-    @Override
-    public void notice(Link from, Opening head, byte[] message) {
-        String theirs = head.fields().getOrDefault(CLUSTER_FIELD, cluster);
+    void hear(Link from, Beat beat) {
+        String theirs = beat.cluster().orElse(cluster);
         if (!theirs.equals(cluster)) {
             if (strangers.add(from.peer() + " " + theirs)) {
                 LOG.error(
@@ -128,7 +138,7 @@ public final class Heartbeats implements LinkService, AutoCloseable {
         }
         try {
             Facts.Heartbeat heartbeat = readers.computeIfAbsent(from.peer(), _ -> new HeartbeatCodec())
-                    .read(message);
+                    .read(beat.written());
             if (from.peer().equals("node:" + heartbeat.node())) {
                 note(heartbeat.node(), from.certificate());
                 change(() -> exchange.heard(heartbeat, millis()));

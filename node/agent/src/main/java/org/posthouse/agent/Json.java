@@ -14,6 +14,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import org.posthouse.cluster.Programs;
 import org.posthouse.cluster.change.JsonNames;
+import org.posthouse.link.call.Codec;
 import org.posthouse.support.Redaction;
 
 /// How the agent writes the cluster's records down: in log entries, snapshots, links and files.
@@ -36,6 +37,11 @@ public final class Json {
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a record of the cluster cannot be written: " + e.getMessage(), e);
         }
+    }
+
+    /// Returns the codec of a record that travels in a call.
+    public static <T> Codec<T> codec(Class<T> type) {
+        return Codec.of(Json::bytes, bytes -> read(bytes, type));
     }
 
     /// The same JSON without what is secret by its name or its look. Copied token by token: where a record has a field

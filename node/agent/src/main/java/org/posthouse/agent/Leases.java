@@ -1,25 +1,21 @@
 package org.posthouse.agent;
 
-import java.io.IOException;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import org.posthouse.cluster.heartbeat.Facts;
 import org.posthouse.cluster.heartbeat.LeaseWord;
 import org.posthouse.cluster.node.LeaseAnswer;
 import org.posthouse.cluster.node.NodeLease;
-import org.posthouse.link.Link;
-import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkServices;
 import org.posthouse.link.Links;
-import org.posthouse.link.Opening;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.posthouse.link.call.LinkNotice;
+import org.posthouse.link.call.RequestCodec;
 
 /// This node's side of the node lease ([NodeLease]): what it says in heartbeats, and the coordinator's answers.
-final class Leases implements LinkService, OwnershipAuthority {
-    static final String KIND = "lease";
-    private static final Logger LOG = LoggerFactory.getLogger(Leases.class);
+final class Leases implements OwnershipAuthority {
+    static final LinkNotice<LeaseAnswer> NOTICE =
+            new LinkNotice<>("lease", RequestCodec.body(Json.codec(LeaseAnswer.class)), LinkServices::nodes);
 
     private final String node;
     private final Links links;
@@ -96,8 +92,7 @@ final class Leases implements LinkService, OwnershipAuthority {
         if (to.equals(node)) {
             take(answer);
         } else {
-            links.link("node:" + to)
-                    .ifPresent(link -> link.notice(new Opening(KIND, new TreeMap<>()), Json.bytes(answer)));
+            links.link("node:" + to).ifPresent(link -> NOTICE.send(link, answer));
         }
     }
 
@@ -115,15 +110,6 @@ final class Leases implements LinkService, OwnershipAuthority {
         }
         if (!answer.granted().isEmpty()) {
             answered.run();
-        }
-    }
-
-    @Override
-    public void notice(Link from, Opening head, byte[] message) {
-        try {
-            take(Json.read(message, LeaseAnswer.class));
-        } catch (IOException e) {
-            LOG.warn("Malformed lease response from {}: {}", from.peer(), e.getMessage());
         }
     }
 }

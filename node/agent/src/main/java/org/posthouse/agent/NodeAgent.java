@@ -39,6 +39,7 @@ import org.posthouse.cluster.node.NodeView;
 import org.posthouse.cluster.node.ReplicaView;
 import org.posthouse.feature.FrontEndExit;
 import org.posthouse.feature.ServiceContext;
+import org.posthouse.link.FrontEndHeartbeat;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkListener;
 import org.posthouse.link.LinkServer;
@@ -97,7 +98,7 @@ public final class NodeAgent implements AutoCloseable {
     private final NodeTests tests;
     private final ScheduledValidation validation;
     private final ScheduledExecutorService timer;
-    private volatile OperatorSubmissions submissions = (_, _, _, _, next) -> next.submit();
+    private volatile OperatorSubmissions submissions = (_, _, _, next) -> next.submit();
     private volatile Consumer<String> leaving = _ -> {};
     private Certificates refused = Certificates.NONE; // of the thread that applies changes of the image
     private ClusterImage followed = ClusterImage.EMPTY; // of the duties' thread
@@ -210,26 +211,29 @@ public final class NodeAgent implements AutoCloseable {
     }
 
     private void register(LinkServices services, SnapshotTransfer snapshots, CopyTransfer copies, BodyTransfer bodies) {
-        services.register(Heartbeats.KIND, LinkServices::nodes, heartbeats);
+        Heartbeats.NOTICE.takenBy(heartbeats::hear).register(services);
         services.register(SnapshotTransfer.KIND, LinkServices::nodes, snapshots);
-        services.register(SnapshotTransfer.BACKLOG, LinkServices::nodes, snapshots);
+        snapshots.backlogOffer().register(services);
         services.register(CopyTransfer.KIND, LinkServices::nodes, copies);
-        services.register(ReplicaChecks.KIND, LinkServices::nodes, checks);
+        checks.offer().register(services);
         services.register(BodyTransfer.KIND, LinkServices::nodes, bodies);
         rollbacks.register(services);
         addresses.register(services);
-        services.register(Leases.KIND, LinkServices::nodes, leases);
-        services.register(
-                Evidence.KIND, LinkServices::nodesAndOperators, new Evidence(settings.folder(), settings.node()));
-        services.register(NodeTests.KIND, LinkServices::nodesAndOperators, tests);
+        Leases.NOTICE.takenBy((_, answer) -> leases.take(answer)).register(services);
+        new Evidence(settings.folder(), settings.node()).offer().register(services);
+        tests.offer().register(services);
         services.registerVital(RouteAnnouncer.KIND, LinkServices::nodesAndFrontEnds, routes);
-        services.register(
-                LoginFailure.WORD,
-                LinkServices::nodesAndFrontEnds,
-                new LoginFailures(failure -> routes.publish(failure)));
+        LoginFailure.NOTICE.takenBy(this::passOn).register(services);
         frontEnds.whenBack(routes::repeatAddresses);
-        services.register(FrontEndTable.KIND, LinkServices::nodesAndFrontEnds, frontEnds);
+        FrontEndHeartbeat.NOTICE.takenBy(frontEnds::hear).register(services);
         ControlServices.register(services, cluster, status, authority(), () -> submissions);
+    }
+
+    /// Tells all front ends of a failed login at one, so that a guesser gains no tries by going from one to the next.
+    private void passOn(Link from, LoginFailure failure) {
+        if (from.peer().equals("front-end:" + failure.frontEnd())) {
+            routes.publish(failure);
+        }
     }
 
     /// Starts the cluster service on this node: opens what its folder holds, and forms, or asks to be taken into,

@@ -4,8 +4,7 @@ import java.io.IOException;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Reply;
-import org.posthouse.link.Link;
-import org.posthouse.link.Opening;
+import org.posthouse.link.call.CallContext;
 
 /// Surrounds each command that an operator gives this node, to record or refuse it.
 public interface OperatorSubmissions {
@@ -15,5 +14,5 @@ public interface OperatorSubmissions {
     }
 
     /// @param image the newest
-    Reply submit(Link from, Opening head, ClusterImage image, Command command, Next next) throws IOException;
+    Reply submit(CallContext caller, ClusterImage image, Command command, Next next) throws IOException;
 }

@@ -19,10 +19,10 @@ import org.posthouse.cluster.Node;
 import org.posthouse.cluster.change.ReportAddress;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkListener;
-import org.posthouse.link.LinkService;
 import org.posthouse.link.LinkServices;
 import org.posthouse.link.Links;
-import org.posthouse.link.Opening;
+import org.posthouse.link.call.LinkNotice;
+import org.posthouse.link.call.RequestCodec;
 import org.posthouse.replication.SharedRpc;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,9 +32,23 @@ import org.slf4j.LoggerFactory;
 /// A node is who its certificate says, so an address is only a hint. A node is sought where the image has it, where it
 /// said that it is when it linked to this one, and where this machine's settings have it. Replication follows the link.
 /// Once there is a majority, each node has its own address recorded in the image.
-final class PeerAddresses implements LinkService, LinkListener {
-    /// Kind of the notice with which a node says where it takes links. An earlier release drops it.
-    private static final String KIND = "address";
+final class PeerAddresses implements LinkListener {
+    /// Says where a node takes links. An earlier release drops it.
+    static final LinkNotice<Whereabouts> NOTICE = new LinkNotice<>(
+            "address",
+            RequestCodec.fields(
+                    own -> Map.of(
+                            Heartbeats.CLUSTER_FIELD,
+                            own.cluster(),
+                            "host",
+                            own.host(),
+                            "port",
+                            Integer.toString(own.port())),
+                    head -> new Whereabouts(
+                            head.field(Heartbeats.CLUSTER_FIELD),
+                            head.field("host"),
+                            Integer.parseInt(head.field("port")))),
+            LinkServices::nodes);
 
     private static final String PEER = "node:";
     private static final Duration REPORT_WITHIN = Duration.ofSeconds(5);
@@ -48,6 +62,8 @@ final class PeerAddresses implements LinkService, LinkListener {
     private final Map<String, InetSocketAddress> configured = new HashMap<>(); // by node; under this, as below
     private final Map<String, InetSocketAddress> told = new HashMap<>();
     private Map<String, Node> members = Map.of();
+
+    record Whereabouts(String cluster, String host, int port) {}
 
     PeerAddresses(NodeSettings settings, Links links, SharedRpc replication, ClusterMember cluster) {
         this.settings = settings;
@@ -63,7 +79,7 @@ final class PeerAddresses implements LinkService, LinkListener {
     }
 
     void register(LinkServices services) {
-        services.register(KIND, LinkServices::nodes, this);
+        NOTICE.takenBy(this::hear).register(services);
         links.listen(this);
     }
 
@@ -136,14 +152,7 @@ final class PeerAddresses implements LinkService, LinkListener {
     @Override
     public void up(Link link) {
         locate(link.peer().substring(PEER.length()));
-        Map<String, String> fields = Map.of(
-                Heartbeats.CLUSTER_FIELD,
-                cluster.clusterId(),
-                "host",
-                settings.host(),
-                "port",
-                Integer.toString(settings.linkPort()));
-        link.notice(new Opening(KIND, new TreeMap<>(fields)), new byte[0]);
+        NOTICE.send(link, new Whereabouts(cluster.clusterId(), settings.host(), settings.linkPort()));
     }
 
     @Override
@@ -151,12 +160,9 @@ final class PeerAddresses implements LinkService, LinkListener {
         // Replication goes on at the last address until a link leads to another.
     }
 
-    @Override
-    public synchronized void notice(Link from, Opening head, byte[] message) {
-        if (head.field(Heartbeats.CLUSTER_FIELD).equals(cluster.clusterId())) {
-            told.put(
-                    from.peer().substring(PEER.length()),
-                    InetSocketAddress.createUnresolved(head.field("host"), Integer.parseInt(head.field("port"))));
+    private synchronized void hear(Link from, Whereabouts its) {
+        if (its.cluster().equals(cluster.clusterId())) {
+            told.put(from.peer().substring(PEER.length()), InetSocketAddress.createUnresolved(its.host(), its.port()));
             seek();
         }
     }

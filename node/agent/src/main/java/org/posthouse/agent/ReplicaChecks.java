@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import org.posthouse.link.Link;
-import org.posthouse.link.LinkService;
 import org.posthouse.link.Links;
-import org.posthouse.link.Opening;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.Offer;
+import org.posthouse.link.call.RequestCodec;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.copy.MissingBodies;
 import org.posthouse.mailstore.index.Digest;
@@ -22,13 +22,27 @@ import org.slf4j.LoggerFactory;
 
 /// Checks this node's replicas every few seconds: compares their digests with the other voters', by calls of kind
 /// `digests`, and clears up after a copy. A replica that is outvoted goes out of service, and so is refilled.
-final class ReplicaChecks implements LinkService, AutoCloseable {
-    static final String KIND = "digests";
+final class ReplicaChecks implements AutoCloseable {
+    static final LinkCall<Comparison, Digest[]> CALL = LinkCall.of(
+                    "digests",
+                    RequestCodec.<Comparison>fields(
+                            asked -> Map.of(
+                                    "group",
+                                    asked.group(),
+                                    "from",
+                                    asked.from().toString(),
+                                    "to",
+                                    asked.to().toString()),
+                            head -> new Comparison(
+                                    head.field("group"),
+                                    MemberId.parse(head.field("from")),
+                                    MemberId.parse(head.field("to")))),
+                    Json.codec(Digest[].class))
+            .within(Duration.ofSeconds(1));
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaChecks.class);
     private static final long ROUND_MILLIS = 5_000;
     private static final int ROUNDS_PER_REPAIR = 6;
-    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(1);
 
     private final Links links;
     private final HostedServers servers;
@@ -36,6 +50,8 @@ final class ReplicaChecks implements LinkService, AutoCloseable {
     private final NudgedLoop loop = new NudgedLoop("replica-checks", ROUND_MILLIS, this::round);
     private final Set<String> undecided = new HashSet<>();
     private long rounds;
+
+    record Comparison(String group, MemberId from, MemberId to) {}
 
     ReplicaChecks(Links links, HostedServers servers, Forks forks) {
         this.forks = forks;
@@ -48,15 +64,14 @@ final class ReplicaChecks implements LinkService, AutoCloseable {
     }
 
     /// Only replicas that know each other as members answer: after a forced recovery, others have a different log.
-    @Override
-    public byte[] call(Link from, Opening head, byte[] request) {
-        return Json.bytes(servers.known(head.field("group"))
-                .filter(server -> server.voters().contains(MemberId.parse(head.field("from"))))
-                .filter(server ->
-                        server.member().map(GroupMember::self).equals(Optional.of(MemberId.parse(head.field("to")))))
+    Offer offer() {
+        return CALL.answeredBy((_, asked) -> servers.known(asked.group())
+                .filter(server -> server.voters().contains(asked.from()))
+                .filter(server -> server.member().map(GroupMember::self).equals(Optional.of(asked.to())))
                 .flatMap(HostedServer::group)
                 .map(StorageGroup::digests)
-                .orElse(List.of()));
+                .orElse(List.of())
+                .toArray(Digest[]::new));
     }
 
     private void round() {
@@ -125,10 +140,9 @@ final class ReplicaChecks implements LinkService, AutoCloseable {
     }
 
     private List<Digest> ask(String group, MemberId from, MemberId to) {
-        var fields = new TreeMap<>(Map.of("group", group, "from", from.toString(), "to", to.toString()));
         try {
             Link link = links.await("node:" + to.node(), Duration.ZERO);
-            return List.of(Json.read(link.call(new Opening(KIND, fields), new byte[0], CALL_TIMEOUT), Digest[].class));
+            return List.of(CALL.ask(link, new Comparison(group, from, to)));
         } catch (IOException e) {
             LOG.debug("{}: no digests from {}", group, to, e);
             return List.of();

@@ -26,10 +26,12 @@ import org.posthouse.cluster.node.RollbackMachine.Address;
 import org.posthouse.cluster.node.RollbackMachine.Greeting;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkListener;
-import org.posthouse.link.LinkService;
 import org.posthouse.link.Links;
-import org.posthouse.link.Opening;
 import org.posthouse.link.UnknownKindException;
+import org.posthouse.link.call.CallContext;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.Offer;
+import org.posthouse.link.call.RequestCodec;
 import org.posthouse.replication.Durable;
 import org.posthouse.replication.GroupMember;
 import org.posthouse.replication.GroupName;
@@ -39,11 +41,13 @@ import org.slf4j.LoggerFactory;
 
 /// Drives the node's [RollbackMachine]: greets the peers by calls of kind `runs`, keeps `agent/runs.json`, and takes
 /// the replicas that a verdict names out of service.
-final class RollbackWatch implements LinkService, LinkListener, PeerGate, AutoCloseable {
-    static final String KIND = "runs";
+final class RollbackWatch implements LinkListener, PeerGate, AutoCloseable {
+    /// Exchanges greetings. The head has the field [Heartbeats#CLUSTER_FIELD].
+    private static final LinkCall<Greeting, Greeting> CALL = LinkCall.of(
+                    "runs", RequestCodec.body(Json.codec(Greeting.class)), Json.codec(Greeting.class))
+            .within(Duration.ofSeconds(3));
 
     private static final Logger LOG = LoggerFactory.getLogger(RollbackWatch.class);
-    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(3);
 
     /// A clone ends itself, and is heard again whenever its machine restarts it.
     private static final long CLONE_SHOWN_MILLIS = 30_000;
@@ -164,9 +168,7 @@ final class RollbackWatch implements LinkService, LinkListener, PeerGate, AutoCl
 
     private void exchange(Link link, String peer) throws IOException {
         long askedAt = Heartbeats.millis();
-        var head = new Opening(KIND, new TreeMap<>(Map.of(Heartbeats.CLUSTER_FIELD, cluster())));
-        byte[] question = Json.bytes(ask(own -> own.question(peer)));
-        Greeting answer = Json.read(link.call(head, question, CALL_TIMEOUT), Greeting.class);
+        Greeting answer = CALL.ask(link, ask(own -> own.question(peer)), Map.of(Heartbeats.CLUSTER_FIELD, cluster()));
         if (ask(own -> own.answered(peer, answer, askedAt, Heartbeats.millis()))) {
             noteClone(link);
         }
@@ -179,12 +181,15 @@ final class RollbackWatch implements LinkService, LinkListener, PeerGate, AutoCl
         carryOutSoon();
     }
 
-    @Override
-    public byte[] call(Link from, Opening head, byte[] request) throws IOException {
-        if (!cluster().equals(head.field(Heartbeats.CLUSTER_FIELD))) {
+    Offer offer() {
+        return CALL.answeredBy(this::answer).vital();
+    }
+
+    private Greeting answer(CallContext caller, Greeting question) throws IOException {
+        if (!cluster().equals(caller.fields().get(Heartbeats.CLUSTER_FIELD))) {
             throw new IOException(settings.node() + " is a member of another cluster");
         }
-        Greeting question = Json.read(request, Greeting.class);
+        Link from = caller.remote();
         Greeting answer = ask(own -> own.asked(node(from), question, Heartbeats.millis()));
         if (answer.address() == Address.ANOTHER_PROCESS) {
             noteClone(from);
@@ -192,7 +197,7 @@ final class RollbackWatch implements LinkService, LinkListener, PeerGate, AutoCl
             links.link(from.peer()).ifPresent(this::greet);
         }
         carryOutSoon();
-        return Json.bytes(answer);
+        return answer;
     }
 
     private void noteClone(Link link) {

@@ -47,9 +47,9 @@ final class Rollbacks implements AutoCloseable {
     }
 
     void register(LinkServices services) {
-        services.registerVital(RollbackWatch.KIND, LinkServices::nodes, watch);
-        services.register(Ancestries.KIND, LinkServices::nodes, ancestries);
-        services.register(SalvageHomes.KIND, LinkServices::nodes, homes);
+        watch.offer().register(services);
+        ancestries.offer().register(services);
+        homes.offer().register(services);
     }
 
     void start() {

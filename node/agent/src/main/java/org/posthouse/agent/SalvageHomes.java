@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.posthouse.calls.OwnerWait;
@@ -13,8 +12,10 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.jobs.Background;
 import org.posthouse.link.Link;
-import org.posthouse.link.LinkService;
-import org.posthouse.link.Opening;
+import org.posthouse.link.call.Codec;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.Offer;
+import org.posthouse.link.call.RequestCodec;
 import org.posthouse.mailstore.HeldMail;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.StoreService;
@@ -23,22 +24,27 @@ import org.posthouse.mailstore.remote.StoreAnswers;
 import org.posthouse.mailstore.salvage.Ancestry;
 import org.posthouse.mailstore.salvage.Salvage;
 
-/// Takes salvaged mail to the owner of each account's present virtual server: calls of kind `salvage`, with the field
-/// `group`. They name accounts as the store does, so mail never reaches the next holder of an address.
+/// Takes salvaged mail to the owner of each account's present virtual server.
+/// The requests name accounts as the store does, so mail never reaches the next holder of an address.
 ///
 /// @param owned the mail of a virtual server, while this node owns it
 record SalvageHomes(
-        Supplier<ClusterMember> cluster, Ancestries ancestries, Function<String, Optional<StoreService>> owned)
-        implements LinkService {
-    static final String KIND = "salvage";
-
-    private static final Duration WITHIN = Duration.ofSeconds(30);
+        Supplier<ClusterMember> cluster, Ancestries ancestries, Function<String, Optional<StoreService>> owned) {
     private static final Duration IMAGE_WITHIN = Duration.ofSeconds(2);
 
-    @Override
-    public byte[] call(Link from, Opening head, byte[] request) throws IOException {
-        String group = head.field("group");
-        return StoreAnswers.answer(owned.apply(group).orElseThrow(() -> offline(group)), request);
+    static final LinkCall<Parcel, byte[]> CALL = LinkCall.of(
+            "salvage",
+            new RequestCodec<Parcel>(
+                    parcel -> new RequestCodec.Encoded(Map.of("group", parcel.group()), parcel.request()),
+                    (head, body) -> new Parcel(head.field("group"), body)),
+            Codec.BYTES);
+
+    /// A request of [UserMail] for one virtual server.
+    record Parcel(String group, byte[] request) {}
+
+    Offer offer() {
+        return CALL.answeredBy((_, parcel) -> StoreAnswers.answer(
+                owned.apply(parcel.group()).orElseThrow(() -> offline(parcel.group())), parcel.request()));
     }
 
     private static IOException offline(String group) {
@@ -77,7 +83,7 @@ record SalvageHomes(
                                 request -> send(server, request),
                                 account,
                                 account,
-                                new OwnerWait(Background.system(), WITHIN))));
+                                new OwnerWait(Background.system(), CALL.timeout()))));
     }
 
     private byte[] send(String group, byte[] request) throws IOException {
@@ -85,9 +91,7 @@ record SalvageHomes(
         if (here.isPresent()) {
             return StoreAnswers.answer(here.get(), request);
         }
-        return ancestries
-                .links()
-                .await("node:" + owner(cluster.get().image(), group), Duration.ZERO)
-                .call(new Opening(KIND, new TreeMap<>(Map.of("group", group))), request, WITHIN);
+        Link owner = ancestries.links().await("node:" + owner(cluster.get().image(), group), Duration.ZERO);
+        return CALL.ask(owner, new Parcel(group, request));
     }
 }

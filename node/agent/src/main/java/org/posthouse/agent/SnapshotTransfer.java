@@ -15,6 +15,9 @@ import org.posthouse.link.LinkStream;
 import org.posthouse.link.Links;
 import org.posthouse.link.Opening;
 import org.posthouse.link.UnknownKindException;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.Offer;
+import org.posthouse.link.call.RequestCodec;
 import org.posthouse.replication.GroupName;
 import org.posthouse.replication.MemberId;
 import org.posthouse.replication.Position;
@@ -27,13 +30,32 @@ import org.posthouse.replication.snapshot.StateTransfer;
 /// that file of the snapshot `index` from `offset` on. A call of kind `backlog` asks how much log follows `index`.
 final class SnapshotTransfer implements LinkService, SnapshotSource {
     static final String KIND = "snapshot";
-    static final String BACKLOG = "backlog";
     private static final int MANIFEST_BYTES_MAX = 256 << 20;
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
+
+    static final LinkCall<Backlog, Long> BACKLOG = LinkCall.of(
+                    "backlog",
+                    RequestCodec.<Backlog>fields(
+                            asked -> Map.of(
+                                    "group",
+                                    asked.group().value(),
+                                    "index",
+                                    Long.toString(asked.index()),
+                                    "hold",
+                                    Boolean.toString(asked.hold())),
+                            head -> new Backlog(
+                                    new GroupName(head.field("group")),
+                                    Long.parseLong(head.field("index")),
+                                    Boolean.parseBoolean(head.field("hold")))),
+                    Json.codec(Long.class))
+            .within(CALL_TIMEOUT);
 
     private final Links links;
     private final CopyTransfer copies;
     private final Supplier<RatisHost> host;
+
+    /// @param hold whether the log after `index` is to be kept for the caller
+    record Backlog(GroupName group, long index, boolean hold) {}
 
     /// @param host asked for when a peer wants something
     SnapshotTransfer(Links links, Supplier<RatisHost> host, CopyTransfer copies) {
@@ -59,20 +81,17 @@ final class SnapshotTransfer implements LinkService, SnapshotSource {
                 : new ByteArrayInputStream(host.get().snapshotManifest(group));
     }
 
-    @Override
-    public byte[] call(Link from, Opening head, byte[] request) throws IOException {
-        Optional<String> holder = Optional.of(from.peer()).filter(_ -> Boolean.parseBoolean(head.field("hold")));
-        return Json.bytes(
-                host.get().backlog(new GroupName(head.field("group")), Long.parseLong(head.field("index")), holder));
+    Offer backlogOffer() {
+        return BACKLOG.answeredBy((caller, asked) -> host.get()
+                .backlog(
+                        asked.group(), asked.index(), Optional.of(caller.peer()).filter(_ -> asked.hold())));
     }
 
     @Override
     public long backlog(MemberId leader, GroupName group, long index, boolean hold) throws IOException {
-        var fields = Map.of("group", group.value(), "index", Long.toString(index), "hold", Boolean.toString(hold));
         try {
             Link link = links.await("node:" + leader.node(), CALL_TIMEOUT);
-            return Json.read(
-                    link.call(new Opening(BACKLOG, new TreeMap<>(fields)), new byte[0], CALL_TIMEOUT), Long.class);
+            return BACKLOG.ask(link, new Backlog(group, index, hold));
         } catch (UnknownKindException _) {
             return 0;
         }

@@ -36,7 +36,6 @@ import org.posthouse.cluster.flow.Scanning;
 import org.posthouse.cluster.heartbeat.Facts;
 import org.posthouse.link.Link;
 import org.posthouse.link.Links;
-import org.posthouse.link.Opening;
 import org.posthouse.mailstore.index.Digest;
 import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
@@ -45,7 +44,6 @@ import org.slf4j.LoggerFactory;
 /// Gathers a [StatusReport]: the image and heartbeats (front ends' too) from here, process ids and digests from each
 /// node itself.
 final class StatusGatherer {
-    static final String KIND = "status";
     static final String LOCAL_FIELD = "local";
     static final String CERTIFICATE_FIELD = "certificate";
 
@@ -246,7 +244,6 @@ final class StatusGatherer {
         if (hazards) {
             fields.put(Hazards.FIELD, "true");
         }
-        Opening request = new Opening(KIND, fields);
         Map<String, Local> answers = new ConcurrentSkipListMap<>();
         List<Thread> asking = new ArrayList<>();
         for (String node : image.nodes().keySet()) {
@@ -255,7 +252,7 @@ final class StatusGatherer {
                     .ifPresent(link -> asking.add(Thread.ofPlatform()
                             .daemon()
                             .name("status-of-" + node)
-                            .start(() -> askOne(link, node, request, answers, late))));
+                            .start(() -> askOne(link, node, fields, answers, late))));
         }
         if (image.nodes().containsKey(self)) {
             answers.put(self, local(fields.keySet()));
@@ -270,9 +267,10 @@ final class StatusGatherer {
         return answers;
     }
 
-    private static void askOne(Link link, String node, Opening request, Map<String, Local> answers, Set<String> late) {
+    private static void askOne(
+            Link link, String node, Map<String, String> fields, Map<String, Local> answers, Set<String> late) {
         try {
-            answers.put(node, Json.read(link.call(request, new byte[0], PEER_MAX), Local.class));
+            answers.put(node, ControlServices.LOCAL_STATUS.within(PEER_MAX).ask(link, fields));
         } catch (SocketTimeoutException _) {
             late.add(node);
         } catch (IOException e) {

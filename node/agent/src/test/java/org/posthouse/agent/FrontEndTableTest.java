@@ -22,7 +22,6 @@ import org.posthouse.link.Opening;
 import org.posthouse.link.PeerCertificate;
 
 class FrontEndTableTest {
-    private static final byte[] NOTHING = new byte[0];
 
     private long now = 5;
     private final FrontEndTable table = new FrontEndTable(() -> now);
@@ -66,7 +65,7 @@ class FrontEndTableTest {
     }
 
     private void hear(String peer, Map<String, String> fields) {
-        table.notice(from(peer), new Opening(FrontEndTable.KIND, new TreeMap<>(fields)), NOTHING);
+        table.hear(from(peer), fields);
     }
 
     @Test

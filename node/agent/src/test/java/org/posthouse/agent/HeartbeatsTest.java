@@ -104,7 +104,7 @@ class HeartbeatsTest {
 
     private InetSocketAddress listen(String peer, LinkService service) throws IOException {
         LinkServices services = new LinkServices();
-        services.register(Heartbeats.KIND, LinkServices::nodesAndFrontEnds, service);
+        services.register("heartbeat", LinkServices::nodesAndFrontEnds, service);
         LinkServer server = LinkServer.start(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 identity(peer),

@@ -212,8 +212,8 @@ class NodeRecoveryTest {
             assertThat(cluster.messages("vs1")).isEqualTo(2);
             // One that asks to be let in again is told that it is in another cluster.
             Link towards = cluster.agents.get("n2").links().await("node:n1", Duration.ofSeconds(30));
-            Opening head = new Opening(
-                    ClusterMember.SUBMIT, new TreeMap<>(Map.of(Heartbeats.CLUSTER_FIELD, cluster.id.toString())));
+            Opening head =
+                    new Opening("submit", new TreeMap<>(Map.of(Heartbeats.CLUSTER_FIELD, cluster.id.toString())));
             byte[] rejoin = Json.bytes(new Command.RejoinNode("n2", true, 0, 0, "x"));
             assertThatThrownBy(() -> towards.call(head, rejoin, Duration.ofSeconds(10)))
                     .hasMessageContaining("left behind");

@@ -2,7 +2,10 @@ package org.posthouse.link.call;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.LinkServices;
@@ -20,12 +23,49 @@ public record CallOffer<Q, A>(LinkCall<Q, A> call, LinkCall.Handler<Q, A> handle
         return new CallOffer<>(call, handler, true);
     }
 
+    /// Also serves a released call of the same name, which `isOther` recognizes by its head. Both have this call's
+    /// callers and threads, and are answered only over a link. A new call gets a name of its own.
+    public CallOffer<byte[], byte[]> or(Predicate<Map<String, String>> isOther, CallOffer<?, ?> other) {
+        var either = LinkCall.of(call.name(), RequestCodec.body(Codec.BYTES), Codec.BYTES)
+                .from(call.callers());
+        LinkCall.Handler<byte[], byte[]> choosing = (context, body) -> (isOther.test(context.fields()) ? other : this)
+                .call(context.remote(), new Opening(call.name(), new TreeMap<>(context.fields())), body);
+        return new CallOffer<>(either, choosing, isVital);
+    }
+
+    /// Also serves a released notice or streamed call of the same name, with this call's callers and threads.
+    public Offer besides(Offer other) {
+        LinkServices its = new LinkServices();
+        other.register(its);
+        LinkService rest = its.service(call.name()).orElseThrow();
+        return services -> register(services, new LinkService() {
+            @Override
+            public byte[] call(Link from, Opening head, byte[] request) throws IOException {
+                return CallOffer.this.call(from, head, request);
+            }
+
+            @Override
+            public void stream(Link from, LinkStream stream) throws IOException {
+                rest.stream(from, stream);
+            }
+
+            @Override
+            public void notice(Link from, Opening head, byte[] message) {
+                rest.notice(from, head, message);
+            }
+        });
+    }
+
     @Override
     public void register(LinkServices services) {
+        register(services, this);
+    }
+
+    private void register(LinkServices services, LinkService service) {
         if (isVital) {
-            services.registerVital(call.name(), call.callers(), this);
+            services.registerVital(call.name(), call.callers(), service);
         } else {
-            services.register(call.name(), call.callers(), this);
+            services.register(call.name(), call.callers(), service);
         }
     }
 

@@ -41,6 +41,7 @@ import org.posthouse.link.Links;
 import org.posthouse.link.PeerIdentity;
 import org.posthouse.link.RemoteException;
 import org.posthouse.link.Renewal;
+import org.posthouse.link.call.LinkCall;
 import org.posthouse.services.RemoteCall;
 import org.posthouse.services.ServingNode;
 import org.posthouse.services.machine.Installation;
@@ -72,11 +73,6 @@ public final class ClusterControl implements AutoCloseable {
     private final Optional<CommandAudit> audit = CommandAudit.current();
     private boolean majorityAwaited;
     private volatile Set<String> late = Set.of(); // at the last status; these are asked last
-
-    /// What is asked of a node.
-    private interface Question<T> {
-        T put(ClusterClient node) throws IOException;
-    }
 
     /// A call of one of a node's services.
     public interface Call<T> {
@@ -310,7 +306,7 @@ public final class ClusterControl implements AutoCloseable {
     public Reply submit(Command command) throws IOException {
         Command once = new Command.Request(UUID.randomUUID().toString(), command);
         Map<String, String> about = audit.map(CommandAudit::fields).orElse(Map.of());
-        Audit.Submission submission = () -> ask(node -> node.submit(once, about, DEADLINE));
+        Audit.Submission submission = () -> new ClusterClient(this::ask).submit(once, about, DEADLINE);
         Reply reply = remote.isPresent()
                 ? guarded.orElseThrow().submit(inside.orElseThrow().currentImage(), command, submission)
                 : submission.submit();
@@ -355,7 +351,7 @@ public final class ClusterControl implements AutoCloseable {
 
     /// Returns the client for typed calls.
     public Calls calls() {
-        return new Calls(new OperatorRoutes(this), Background.system());
+        return new Calls(new OperatorRoutes(this, this::audited), Background.system());
     }
 
     /// The links that stand now.
@@ -407,7 +403,7 @@ public final class ClusterControl implements AutoCloseable {
                 throw new NoAnswerException(e.getMessage(), e);
             }
         }
-        ClusterImage image = ask(node -> node.image(DEADLINE));
+        ClusterImage image = new ClusterClient(this::ask).image(DEADLINE);
         try {
             folder.learn(image);
             if (folder instanceof Machine) {
@@ -419,21 +415,22 @@ public final class ClusterControl implements AutoCloseable {
         return image;
     }
 
-    /// The question must be safe to repeat: a node that stalls loses its link, and is then asked once more.
-    private <T> T ask(Question<T> question) throws IOException {
-        Call<T> call = node -> question.put(new ClusterClient(node));
+    /// Makes a call of the cluster service, which keeps its own audit. A node that stalls loses its link, and is then
+    /// asked once more.
+    private <Q, A> A ask(LinkCall<Q, A> call, Q request) throws IOException {
+        Calls unaudited = new Calls(new OperatorRoutes(this, link -> link), Background.system());
         Link first = anyNode();
         try {
-            return firstAnswer(call);
+            return unaudited.call(call, request);
         } catch (NoAnswerException e) {
             if (first.up() || e.getCause() instanceof RemoteException) {
                 throw e;
             }
-            return firstAnswer(call);
+            return unaudited.call(call, request);
         }
     }
 
-    Link audited(Link node) {
+    private Link audited(Link node) {
         audit.ifPresent(command -> command.calls(folder, node));
         return node;
     }

@@ -3,12 +3,15 @@ package org.posthouse.operations.client;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.posthouse.calls.CallRoutes;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.link.Link;
 
 /// How a command reaches the nodes, from the command line or from inside a node that serves the API.
-record OperatorRoutes(ClusterControl control) implements CallRoutes {
+///
+/// @param using is told of each link before a call is made over it
+record OperatorRoutes(ClusterControl control, UnaryOperator<Link> using) implements CallRoutes {
     @Override
     public ClusterImage image() throws IOException {
         return control.image();
@@ -19,7 +22,7 @@ record OperatorRoutes(ClusterControl control) implements CallRoutes {
         return control.standing().stream()
                 .filter(link -> link.peer().equals("node:" + node))
                 .findFirst()
-                .map(control::audited);
+                .map(using);
     }
 
     @Override

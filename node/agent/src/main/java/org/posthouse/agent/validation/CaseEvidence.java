@@ -32,11 +32,11 @@ public final class CaseEvidence {
     /// @throws IOException if the node does not answer in time
     public static int fetch(Link node, Taker taker) throws IOException {
         int files = 0;
-        for (Evidence.Item item : Evidence.ask(node)) {
+        for (Evidence.Item item : Evidence.LIST.ask(node, null)) {
             try (OutputStream out = taker.file(item.name())) {
                 long offset = item.from();
                 while (offset >= 0) {
-                    Evidence.Part part = Evidence.ask(node, item, offset);
+                    Evidence.Part part = Evidence.READ.ask(node, new Evidence.Wanted(item.name(), offset));
                     out.write(part.content());
                     offset = part.next();
                 }

@@ -10,22 +10,22 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.posthouse.agent.Compressed;
 import org.posthouse.agent.Json;
 import org.posthouse.agent.ProgramSecrets;
-import org.posthouse.link.Link;
-import org.posthouse.link.LinkService;
-import org.posthouse.link.Opening;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.Offer;
+import org.posthouse.link.call.RequestCodec;
 
 /// What a node keeps that a fault can be explained from, for operators: the end of its logs, and the inputs of its
 /// time as coordinator. Secrets are taken out here, before anything leaves the node. Only these files can be asked for;
 /// what outside programs have printed is none of them.
-public final class Evidence implements LinkService {
-    public static final String KIND = "evidence";
-    static final String FILE_FIELD = "file";
-    static final String OFFSET_FIELD = "offset";
+public final class Evidence {
+    private static final String FILE_FIELD = "file";
+    private static final String OFFSET_FIELD = "offset";
     static final String INPUTS = "inputs/";
     private static final String LOGS = "log/";
     private static final long LOG_BYTES_MAX = 4L << 20;
@@ -33,6 +33,19 @@ public final class Evidence implements LinkService {
     private static final int PART_BYTES = 2 << 20;
     private static final int LINE_BYTES_MAX = 64 << 20;
     private static final Duration PART_MAX = Duration.ofSeconds(20);
+
+    static final LinkCall<Void, Item[]> LIST = LinkCall.of(
+                    "evidence", RequestCodec.NONE, Compressed.codec(Json.codec(Item[].class)))
+            .from(LinkServices::nodesAndOperators)
+            .within(PART_MAX);
+
+    static final LinkCall<Wanted, Part> READ = LinkCall.of(
+                    LIST.name(),
+                    RequestCodec.<Wanted>fields(
+                            wanted -> Map.of(FILE_FIELD, wanted.file(), OFFSET_FIELD, Long.toString(wanted.offset())),
+                            head -> new Wanted(head.field(FILE_FIELD), Long.parseLong(head.field(OFFSET_FIELD)))),
+                    Compressed.codec(Json.codec(Part.class)))
+            .within(PART_MAX);
 
     private final Path folder;
     private final String node;
@@ -47,24 +60,25 @@ public final class Evidence implements LinkService {
     /// @param next where the next part begins; -1 if there is none
     record Part(long next, byte[] content) {}
 
+    record Wanted(String file, long offset) {}
+
     /// @param folder of the node
     public Evidence(Path folder, String node) {
         this.folder = folder;
         this.node = node;
     }
 
-    @Override
-    public byte[] call(Link from, Opening head, byte[] request) throws IOException {
-        List<Item> items = items();
-        if (!head.fields().containsKey(FILE_FIELD)) {
-            return Compressed.pack(Json.bytes(items));
-        }
-        String wanted = head.field(FILE_FIELD);
-        Item item = items.stream()
-                .filter(one -> one.name().equals(wanted))
+    public Offer offer() {
+        return LIST.answeredBy((_, _) -> items().toArray(Item[]::new))
+                .or(head -> head.containsKey(FILE_FIELD), READ.answeredBy((_, wanted) -> read(wanted)));
+    }
+
+    private Part read(Wanted wanted) throws IOException {
+        Item item = items().stream()
+                .filter(one -> one.name().equals(wanted.file()))
                 .findFirst()
-                .orElseThrow(() -> new IOException("no file '" + wanted + "' is given"));
-        return Compressed.pack(Json.bytes(part(item, Math.max(item.from(), Long.parseLong(head.field(OFFSET_FIELD))))));
+                .orElseThrow(() -> new IOException("no file '" + wanted.file() + "' is given"));
+        return part(item, Math.max(item.from(), wanted.offset()));
     }
 
     private Path file(String name) {
@@ -151,19 +165,5 @@ public final class Evidence implements LinkService {
             }
         }
         return text.toString();
-    }
-
-    // ---- asking for it
-
-    static List<Item> ask(Link link) throws IOException {
-        byte[] answer = link.call(new Opening(KIND, new TreeMap<>()), new byte[0], PART_MAX);
-        return List.of(Json.read(Compressed.unpack(answer), Item[].class));
-    }
-
-    static Part ask(Link link, Item item, long offset) throws IOException {
-        TreeMap<String, String> fields = new TreeMap<>();
-        fields.put(FILE_FIELD, item.name());
-        fields.put(OFFSET_FIELD, Long.toString(offset));
-        return Json.read(Compressed.unpack(link.call(new Opening(KIND, fields), new byte[0], PART_MAX)), Part.class);
     }
 }

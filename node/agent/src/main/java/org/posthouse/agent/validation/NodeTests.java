@@ -5,7 +5,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -33,26 +33,49 @@ import org.posthouse.agent.RouteAnnouncer;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Node;
 import org.posthouse.link.Link;
-import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkServices;
 import org.posthouse.link.Links;
-import org.posthouse.link.Opening;
+import org.posthouse.link.call.Codec;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.Offer;
+import org.posthouse.link.call.RequestCodec;
 import org.posthouse.support.ClusterFacts.PathFacts;
 import org.posthouse.support.MailCheck;
 import org.posthouse.support.NodeFacts;
 
 /// Makes the [NodeTest]s of this node when an operator, or the coordinator's node, asks for one; passes the question on
 /// to a node that the asker has no link to. A test ends early when the link of who asked is gone.
-public final class NodeTests implements LinkService {
-    public static final String KIND = "validate";
-    static final String TEST_FIELD = "test";
-    static final String NODE_FIELD = "node";
-    static final String ECHO = "echo";
+public final class NodeTests {
+    private static final String TEST_FIELD = "test";
+    private static final String NODE_FIELD = "node";
+    private static final String ECHO_TEST = "echo";
+
+    /// Has a node make a test, and returns the result as JSON.
+    public static final LinkCall<Order, byte[]> CALL = LinkCall.of(
+                    "validate",
+                    RequestCodec.<Order>fields(
+                            order -> Map.of(
+                                    TEST_FIELD,
+                                    order.test(),
+                                    NODE_FIELD,
+                                    order.node().orElseThrow()),
+                            head -> new Order(
+                                    Optional.ofNullable(head.fields().get(NODE_FIELD)), head.field(TEST_FIELD))),
+                    Codec.BYTES)
+            .from(LinkServices::nodesAndOperators);
+
+    /// Sends bytes, and returns the other node's wall clock.
+    static final LinkCall<byte[], Long> ECHO = LinkCall.of(
+                    CALL.name(),
+                    new RequestCodec<byte[]>(
+                            load -> new RequestCodec.Encoded(Map.of(TEST_FIELD, ECHO_TEST), load), (_, load) -> load),
+                    Codec.<Long>text(String::valueOf, Long::valueOf))
+            .within(Duration.ofSeconds(1));
 
     private static final Set<PosixFilePermission> OTHERS_ENTER =
             Set.of(PosixFilePermission.GROUP_EXECUTE, PosixFilePermission.OTHERS_EXECUTE);
     private static final int QUESTIONS = 20;
     private static final int LARGE_BYTES = 60_000;
-    private static final Duration ANSWER_MAX = Duration.ofSeconds(1);
     private static final int CONNECT_MILLIS_MAX = 1000;
     private static final Duration NAMES_MAX = Duration.ofSeconds(5);
 
@@ -65,6 +88,10 @@ public final class NodeTests implements LinkService {
     private volatile Supplier<List<MailCheck>> mail = List::of;
     private volatile Supplier<List<MailCheck>> certificates = List::of;
     private volatile Supplier<List<MailCheck>> scanning = List::of;
+
+    /// @param node the node to test; if empty, the one that is asked
+    /// @param test a [NodeTest#text], which may be of a later release
+    public record Order(Optional<String> node, String test) {}
 
     /// What [NodeTest#MACHINE] tells.
     ///
@@ -111,14 +138,16 @@ public final class NodeTests implements LinkService {
         scanning = test;
     }
 
-    @Override
-    public byte[] call(Link from, Opening head, byte[] request) throws IOException {
-        String asked = head.field(TEST_FIELD);
-        if (asked.equals(ECHO)) {
-            return Long.toString(System.currentTimeMillis()).getBytes(StandardCharsets.US_ASCII);
-        }
-        String node = head.fields().getOrDefault(NODE_FIELD, settings.node());
-        return node.equals(settings.node()) ? make(asked, from::up) : passOn(asked, node);
+    public Offer offer() {
+        return CALL.answeredBy((caller, order) -> {
+                    String node = order.node().orElse(settings.node());
+                    return node.equals(settings.node())
+                            ? make(order.test(), caller.remote()::up)
+                            : passOn(order.test(), node);
+                })
+                .or(
+                        head -> ECHO_TEST.equals(head.get(TEST_FIELD)),
+                        ECHO.answeredBy((_, _) -> System.currentTimeMillis()));
     }
 
     private byte[] passOn(String test, String node) throws IOException {
@@ -131,10 +160,7 @@ public final class NodeTests implements LinkService {
     ///
     /// @param link to it, or to one that passes it on
     public static byte[] ask(Link link, String node, NodeTest test) throws IOException {
-        TreeMap<String, String> fields = new TreeMap<>();
-        fields.put(TEST_FIELD, test.text());
-        fields.put(NODE_FIELD, node);
-        return link.call(new Opening(KIND, fields), new byte[0], test.most());
+        return CALL.within(test.most()).ask(link, new Order(Optional.of(node), test.text()));
     }
 
     private static NodeTest test(String name) throws IOException {
@@ -316,10 +342,7 @@ public final class NodeTests implements LinkService {
     }
 
     private static long echo(Link link, int bytes) throws IOException {
-        TreeMap<String, String> fields = new TreeMap<>();
-        fields.put(TEST_FIELD, ECHO);
-        byte[] answer = link.call(new Opening(KIND, fields), new byte[bytes], ANSWER_MAX);
-        return Long.parseLong(new String(answer, StandardCharsets.US_ASCII));
+        return ECHO.ask(link, new byte[bytes]);
     }
 
     private static boolean takesConnections(Node node) {
