@@ -3,6 +3,8 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>org.posthouse</groupId><artifactId>posthouse</artifactId><version>0.3.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>cli</artifactId>
+  <!-- Three test classes run at a time, each with a cluster of its own. -->
+  <properties><test.heap>-Xmx2g</test.heap></properties>
   <dependencies>
     <dependency><groupId>org.posthouse</groupId><artifactId>app</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>sieve</artifactId></dependency>
@@ -82,19 +84,4 @@
       </plugin>
     </plugins>
   </build>
-  <profiles>
-    <!-- No other module is built beside this one, and its tests wait half of their time. To share them out among
-         forks, Surefire loads them in Maven's own process, which an older Java cannot. -->
-    <profile>
-      <id>parallel-tests</id>
-      <activation><jdk>[25,)</jdk></activation>
-      <properties><forkCount>3</forkCount></properties>
-    </profile>
-    <!-- There, one JVM does the work of three. -->
-    <profile>
-      <id>serial-tests</id>
-      <activation><jdk>(,25)</jdk></activation>
-      <properties><test.seconds>3600</test.seconds></properties>
-    </profile>
-  </profiles>
 </project>

@@ -14,11 +14,10 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.ResourceLock;
-import org.junit.jupiter.api.parallel.Resources;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// What stands in the log, as the product's own configuration has it.
-@ResourceLock(Resources.SYSTEM_ERR)
+@Isolated("It replaces standard error, to which other tests log.")
 class LogTest {
     private static final String BEGINS = "\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{3}\\S+ ";
 

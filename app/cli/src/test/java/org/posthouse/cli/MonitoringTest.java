@@ -16,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.posthouse.admin.ClientSettings;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.app.NodeProcess;
@@ -35,6 +36,7 @@ import picocli.CommandLine;
 
 /// Alerts, metrics and undelete on a running node, by an operator's commands.
 @Timeout(600)
+@Isolated("It sets a system property that every starting node reads.")
 class MonitoringTest {
     private static final String ANN = "ann@example.org";
 

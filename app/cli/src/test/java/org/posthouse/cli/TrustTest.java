@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.app.FrontEndProcess;
 import org.posthouse.app.NodeProcess;
@@ -76,6 +77,7 @@ import picocli.CommandLine;
 /// Who may do what, and how it ends: on a cluster of its own, made and joined by the commands that operators give.
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Isolated("It reads the access log, which all nodes of this JVM write.")
 class TrustTest {
     private static final String HOST = "127.0.0.1";
     private static final String PASSWORD = "correct-horse";
