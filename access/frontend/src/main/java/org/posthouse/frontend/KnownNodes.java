@@ -1,11 +1,11 @@
 package org.posthouse.frontend;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.posthouse.cluster.NodeAddresses;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkListener;
+import org.posthouse.wire.AtomicFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -100,11 +101,8 @@ final class KnownNodes implements LinkListener {
     }
 
     private static void save(Path file, NodeAddresses list) {
-        Path next = file.resolveSibling(file.getFileName() + ".new");
         try {
-            Files.deleteIfExists(next);
-            Files.writeString(next, list.line() + "\n", StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.write(file, (list.line() + "\n").getBytes(UTF_8), AtomicFiles.Sync.CONTENT);
         } catch (IOException e) {
             log.warn("Failed to save the list of nodes in {}: {}", file, e.toString());
         }

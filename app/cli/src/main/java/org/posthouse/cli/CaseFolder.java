@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.posthouse.replication.Durable;
 import org.posthouse.services.text.Reports;
 import org.posthouse.support.SupportCase;
+import org.posthouse.wire.AtomicFiles;
 
 /// The cases of a folder, each in `operator/cases/NUMBER/`: `case.json`, `bundle.zip`, and `attached/`.
 final class CaseFolder {
@@ -56,7 +56,7 @@ final class CaseFolder {
 
     void write(SupportCase of) throws IOException {
         Path own = Files.createDirectories(of(of.number()));
-        Durable.write(own.resolve(FILE), Reports.JSON.writeValueAsBytes(of));
+        AtomicFiles.write(own.resolve(FILE), Reports.JSON.writeValueAsBytes(of));
     }
 
     Path of(int number) {

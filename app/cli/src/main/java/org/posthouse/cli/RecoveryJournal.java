@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.posthouse.replication.Durable;
 import org.posthouse.services.machine.NodeSetup;
+import org.posthouse.wire.AtomicFiles;
 
 /// `recovery.json` in a node's folder: there from when a recovery begins to put things in place until it has come to
 /// its end. With it the node does not start; the recovery is finished first.
@@ -41,7 +42,7 @@ record RecoveryJournal(
 
     /// Durable on return.
     void write(Path nodeFolder) throws IOException {
-        Durable.write(nodeFolder.resolve(FILE), JSON.writeValueAsBytes(this));
+        AtomicFiles.write(nodeFolder.resolve(FILE), JSON.writeValueAsBytes(this));
     }
 
     static void delete(Path nodeFolder) throws IOException {

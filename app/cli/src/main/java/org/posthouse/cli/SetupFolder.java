@@ -13,11 +13,11 @@ import org.posthouse.link.Authority;
 import org.posthouse.link.JoinToken;
 import org.posthouse.link.NewKeys;
 import org.posthouse.operations.cluster.Companions;
-import org.posthouse.replication.Durable;
 import org.posthouse.services.machine.Machine;
 import org.posthouse.services.machine.MachineService;
 import org.posthouse.services.machine.NodeSetup;
 import org.posthouse.transport.HostNames;
+import org.posthouse.wire.AtomicFiles;
 import org.posthouse.wire.OwnFolder;
 
 /// Writes the folder of a machine with a node, a front end and an operator. `node.json` comes last, so a setup that
@@ -109,14 +109,14 @@ record SetupFolder(Machine machine, SetupNetwork network) {
     }
 
     private void begin() throws IOException {
-        Durable.write(machine.dir().resolve(Machine.SETUP_BEGUN), new byte[0]);
+        AtomicFiles.write(machine.dir().resolve(Machine.SETUP_BEGUN), new byte[0]);
         // An earlier attempt may have been to create a cluster.
         Files.deleteIfExists(machine.nodeFolder().resolve(NodeSetup.FORMING));
         Files.deleteIfExists(MachineService.FRONT_END.file(machine));
     }
 
     private void frontEnd(Machine.NodeFile node, String hostName, String domain) throws IOException {
-        Durable.write(machine.frontEndFolder().resolve(BESIDE_NODE), new byte[0]);
+        AtomicFiles.write(machine.frontEndFolder().resolve(BESIDE_NODE), new byte[0]);
         machine.write(new Machine.FrontEndFile(
                 node.cluster(),
                 new Companions(node.name()).frontEnd(),

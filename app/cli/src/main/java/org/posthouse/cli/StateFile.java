@@ -1,9 +1,10 @@
 package org.posthouse.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
@@ -11,6 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.posthouse.cluster.ResourceState;
+import org.posthouse.wire.AtomicFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,9 +74,7 @@ final class StateFile {
     void write() throws IOException {
         String text = "pid=" + ProcessHandle.current().pid() + "\nepoch=" + epoch.getAsLong() + "\n" + state()
                 + "uptime=" + Files.readString(UPTIME).split(" ")[0] + "\n";
-        Path draft = file.resolveSibling(file.getFileName() + ".draft");
-        Files.writeString(draft, text);
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        AtomicFiles.write(file, text.getBytes(UTF_8), AtomicFiles.Sync.NONE);
     }
 
     private String state() {

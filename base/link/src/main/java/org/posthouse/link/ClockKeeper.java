@@ -6,8 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +14,7 @@ import java.util.function.Supplier;
 import org.posthouse.link.call.Codec;
 import org.posthouse.link.call.LinkCall;
 import org.posthouse.link.call.RequestCodec;
+import org.posthouse.wire.AtomicFiles;
 import org.posthouse.wire.ClockReport;
 import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
@@ -131,16 +130,8 @@ public final class ClockKeeper {
     }
 
     private synchronized void save() {
-        Path next = file.resolveSibling(FILE + ".next");
         try {
-            Files.writeString(
-                    next,
-                    clock.memory() + "\n",
-                    US_ASCII,
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.TRUNCATE_EXISTING,
-                    StandardOpenOption.SYNC);
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.write(file, (clock.memory() + "\n").getBytes(US_ASCII), AtomicFiles.Sync.CONTENT);
         } catch (IOException e) {
             LOG.warn("Failed to save the time in {}, will retry: {}", file, e.toString());
         }

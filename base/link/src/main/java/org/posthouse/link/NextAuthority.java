@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
@@ -12,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.posthouse.wire.AtomicFiles;
 import org.posthouse.wire.Pem;
 
 /// The folder `ca-new/`, which holds the next authority and the progress of an [AuthorityReplacement] until it becomes
@@ -61,9 +61,9 @@ public record NextAuthority(Path current) {
             while (Files.exists(old(number))) {
                 number++;
             }
-            Files.move(current, old(number), StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.rename(current, old(number));
         }
-        Files.move(folder(), current, StandardCopyOption.ATOMIC_MOVE);
+        AtomicFiles.rename(folder(), current);
         try (FileChannel parent = FileChannel.open(current.toAbsolutePath().getParent(), StandardOpenOption.READ)) {
             parent.force(true);
         }

@@ -15,6 +15,7 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.server.storage.StorageImplUtils;
 import org.apache.ratis.util.SizeInBytes;
+import org.posthouse.wire.AtomicFiles;
 
 /// A group's folder on disk (see the package comment for the layout): who this process is in the group, where
 /// Ratis keeps its log, where the snapshots lie.
@@ -110,7 +111,7 @@ public record GroupFolder(Path path, RaftGroupId id) {
             lines.add("initial " + member.id() + " " + member.host() + " " + member.port() + " " + member.role() + " "
                     + member.priority());
         }
-        Durable.write(path.resolve(MEMBER), (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8));
+        AtomicFiles.write(path.resolve(MEMBER), (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8));
         Durable.syncFolder(path.getParent());
     }
 

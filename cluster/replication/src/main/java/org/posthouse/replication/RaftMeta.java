@@ -12,6 +12,7 @@ import java.util.Properties;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.posthouse.wire.AtomicFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,7 +50,7 @@ public final class RaftMeta {
         if (term(current).isEmpty() && mend) {
             // In none of the terms up to this one it can have voted already.
             LOG.warn("{} is incomplete (disk full?); this member continues in a later term", vote);
-            Durable.write(vote, vote(term + TERMS_MORE));
+            AtomicFiles.write(vote, vote(term + TERMS_MORE));
         }
         Path configuration = current.resolve(CONFIGURATION);
         Path group = current.getParent().getParent();
@@ -70,7 +71,7 @@ public final class RaftMeta {
                             new LogInspector.Damaged(configuration + " holds no configuration, nor does the log"));
             if (mend) {
                 LOG.warn("{} is incomplete; recreating it", configuration);
-                Durable.write(configuration, known.toByteArray());
+                AtomicFiles.write(configuration, known.toByteArray());
             }
         }
     }
@@ -79,7 +80,7 @@ public final class RaftMeta {
     public static void save(Path group, LogEntryProto configuration) throws IOException {
         Path file = group.resolve(SAVED);
         if (!read(file).equals(Optional.of(configuration))) {
-            Durable.write(file, configuration.toByteArray());
+            AtomicFiles.write(file, configuration.toByteArray());
         }
     }
 
@@ -123,8 +124,8 @@ public final class RaftMeta {
 
     /// Makes both files.
     static void write(Path current, long term, LogEntryProto configuration) throws IOException {
-        Durable.write(current.resolve(CONFIGURATION), configuration.toByteArray());
-        Durable.write(current.resolve(VOTE), vote(term));
+        AtomicFiles.write(current.resolve(CONFIGURATION), configuration.toByteArray());
+        AtomicFiles.write(current.resolve(VOTE), vote(term));
     }
 
     /// A term in which this member has not voted.

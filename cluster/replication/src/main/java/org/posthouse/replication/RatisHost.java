@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +22,7 @@ import org.posthouse.replication.health.LeaderWatchdog;
 import org.posthouse.replication.health.SilenceWatch;
 import org.posthouse.replication.health.Succession;
 import org.posthouse.replication.snapshot.LogRetention;
+import org.posthouse.wire.AtomicFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -286,7 +286,7 @@ public final class RatisHost implements ReplicationHost {
         leave(group, false);
         Path folder = folder(group).path();
         if (Files.exists(folder)) {
-            Files.move(folder, target, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.rename(folder, target);
             Durable.syncFolder(target.getParent());
             Durable.syncFolder(folder.getParent());
         }

@@ -22,6 +22,7 @@ import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.posthouse.replication.snapshot.Manifest;
+import org.posthouse.wire.AtomicFiles;
 
 /// Makes one replica of each group that lies in a stopped process' folder the only member of a *new* group, for when
 /// a majority of the old one is lost for good.
@@ -204,7 +205,7 @@ public final class Recovery {
         Path unfinished = group.path().resolve(PREPARED + "unfinished");
         write(look(name, (_, _) -> {}), unfinished, self, entries);
         Durable.deleteTree(renewed(group, self.id()));
-        Files.move(unfinished, renewed(group, self.id()), StandardCopyOption.ATOMIC_MOVE);
+        AtomicFiles.rename(unfinished, renewed(group, self.id()));
         group.write(new GroupFolder.Identity(self.id(), List.of()), GroupFolder.State.MADE);
         finishRenewal(group);
     }
@@ -217,10 +218,10 @@ public final class Recovery {
         }
         if (Files.exists(group.raft())) {
             Path kept = Files.createDirectories(group.path().resolve(KEPT));
-            Files.move(group.raft(), kept.resolve(UUID.randomUUID().toString()), StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.rename(group.raft(), kept.resolve(UUID.randomUUID().toString()));
             Durable.syncFolder(kept);
         }
-        Files.move(renewed, group.raft(), StandardCopyOption.ATOMIC_MOVE);
+        AtomicFiles.rename(renewed, group.raft());
         Durable.syncFolder(group.path());
     }
 
@@ -254,7 +255,7 @@ public final class Recovery {
             }
         }
         tail.write(LogInspector.encode(added));
-        Durable.write(current.resolve("log_inprogress_" + first), tail.toByteArray());
+        AtomicFiles.write(current.resolve("log_inprogress_" + first), tail.toByteArray());
         RaftMeta.write(current, term, added.getFirst());
         Durable.syncFolders(prepared);
         Durable.syncFolder(prepared.getParent());
@@ -271,10 +272,10 @@ public final class Recovery {
                         old.path().resolve("member"),
                         kept.resolve(old.id().getUuid() + ".member"),
                         StandardCopyOption.REPLACE_EXISTING);
-                Files.move(old.raft(), kept.resolve(old.raft().getFileName()), StandardCopyOption.ATOMIC_MOVE);
+                AtomicFiles.rename(old.raft(), kept.resolve(old.raft().getFileName()));
                 Durable.syncFolder(kept);
             }
-            Files.move(prepared(name, successor), made.raft(), StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.rename(prepared(name, successor), made.raft());
             Durable.syncFolder(made.path());
         }
         // The members that the old group was formed with are none of this one's.

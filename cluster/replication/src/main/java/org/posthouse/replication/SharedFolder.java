@@ -23,6 +23,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.posthouse.wire.AtomicFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -574,6 +575,6 @@ public final class SharedFolder implements AutoCloseable {
     }
 
     private static void write(Path file, String text) throws IOException {
-        Durable.write(file, bytes(text));
+        AtomicFiles.write(file, bytes(text));
     }
 }

@@ -5,7 +5,6 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -24,6 +23,7 @@ import java.util.zip.CRC32C;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.Opening;
+import org.posthouse.wire.AtomicFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -139,13 +139,11 @@ final class SharedFiles implements LinkService {
             int sum = checksum(content);
             if (!Objects.equals(saved.get(name), sum)) {
                 Path draft = Files.createDirectories(folder).resolve("draft");
-                Files.write(
-                        draft,
-                        ByteBuffer.allocate(Integer.BYTES + content.length)
-                                .putInt(sum)
-                                .put(content)
-                                .array());
-                Files.move(draft, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+                byte[] stored = ByteBuffer.allocate(Integer.BYTES + content.length)
+                        .putInt(sum)
+                        .put(content)
+                        .array();
+                AtomicFiles.write(folder.resolve(name), draft, out -> out.write(stored), AtomicFiles.Sync.NONE);
                 saved.put(name, sum);
             }
         }

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.posthouse.agent.ReplicaCondition.Divergence;
 import org.posthouse.agent.ReplicaCondition.Stage;
-import org.posthouse.replication.Durable;
+import org.posthouse.wire.AtomicFiles;
 
 /// Remembers, across restarts, that this node's replica of a virtual server differed from the others.
 ///
@@ -27,7 +27,7 @@ final class Divergences {
     }
 
     void outvoted(int incarnation) throws IOException {
-        Durable.write(marker, Integer.toString(incarnation).getBytes(StandardCharsets.US_ASCII));
+        AtomicFiles.write(marker, Integer.toString(incarnation).getBytes(StandardCharsets.US_ASCII));
         Files.createDirectories(pending().orElseThrow());
         refresh(false);
     }

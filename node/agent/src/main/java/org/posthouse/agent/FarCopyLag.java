@@ -15,7 +15,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.heartbeat.Facts;
-import org.posthouse.replication.Durable;
+import org.posthouse.wire.AtomicFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -132,7 +132,7 @@ final class FarCopyLag {
                 SortedMap<String, Long> before = read(folder);
                 SortedMap<String, Long> all = new TreeMap<>(own);
                 all.replaceAll((key, at) -> Math.max(at, before.getOrDefault(key, 0L)));
-                Durable.write(folder.resolve(FILE), Json.bytes(new Saved(all)));
+                AtomicFiles.write(folder.resolve(FILE), Json.bytes(new Saved(all)));
                 saved = own;
             }
         } catch (IOException e) {

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.posthouse.cluster.ClusterImage;
-import org.posthouse.replication.Durable;
+import org.posthouse.wire.AtomicFiles;
 
 /// Keeps the way back from an upgrade open. The feature level rises when every node says that it reads a higher one;
 /// a node with the file `format-held` says the level in that file instead. It is no part of the image, because the
@@ -30,7 +30,7 @@ public final class FormatHold {
 
     /// Holds the cluster at a level from this node's next start on.
     public static void write(Path folder, int level) throws IOException {
-        Durable.write(folder.resolve(FILE), (level + "\n").getBytes(StandardCharsets.US_ASCII));
+        AtomicFiles.write(folder.resolve(FILE), (level + "\n").getBytes(StandardCharsets.US_ASCII));
     }
 
     /// What the node's heartbeat says.

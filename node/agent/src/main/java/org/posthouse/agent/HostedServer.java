@@ -3,7 +3,6 @@ package org.posthouse.agent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -50,6 +49,7 @@ import org.posthouse.resources.IpAddress;
 import org.posthouse.resources.ResourceOpener;
 import org.posthouse.resources.Services;
 import org.posthouse.resources.Upkeep;
+import org.posthouse.wire.AtomicFiles;
 import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -300,7 +300,7 @@ final class HostedServer implements AutoCloseable {
         around.host().putAside(groupName(), aside.resolve("raft"));
         Path mail = around.folder().resolve(name);
         if (Files.exists(mail)) {
-            Files.move(mail, aside.resolve("store"), StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.rename(mail, aside.resolve("store"));
         }
         Durable.deleteTree(
                 around.folder().resolveSibling("fulltext").resolve(name)); // what services made of it can be made anew

@@ -10,7 +10,7 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
-import org.posthouse.replication.Durable;
+import org.posthouse.wire.AtomicFiles;
 
 /// What a node must not forget of itself: under which incarnation it began with an empty folder, and which groups it
 /// has held since. So a replica that is gone is told from one that was never there. One file, replaced whole.
@@ -169,7 +169,7 @@ final class NodeMemory {
     private void save(State next) throws IOException {
         lock.lock();
         try {
-            Durable.write(file, Json.bytes(next));
+            AtomicFiles.write(file, Json.bytes(next));
             state = next;
         } finally {
             lock.unlock();

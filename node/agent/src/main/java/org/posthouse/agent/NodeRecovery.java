@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +26,7 @@ import org.posthouse.replication.GroupName;
 import org.posthouse.replication.Member;
 import org.posthouse.replication.Position;
 import org.posthouse.replication.Recovery;
+import org.posthouse.wire.AtomicFiles;
 
 /// What a stopped node holds of its cluster, and how it goes on alone when the others are lost for good.
 ///
@@ -229,7 +229,7 @@ public final class NodeRecovery {
         for (int n = 2; Files.exists(aside); n++) {
             aside = path.resolveSibling(path.getFileName() + ASIDE + "-" + n);
         }
-        Files.move(path, aside, StandardCopyOption.ATOMIC_MOVE);
+        AtomicFiles.rename(path, aside);
     }
 
     /// Why a virtual server's replica here cannot be gone on with, if there is one that cannot.

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +17,7 @@ import org.posthouse.mailstore.salvage.Salvage;
 import org.posthouse.replication.Durable;
 import org.posthouse.replication.GroupName;
 import org.posthouse.replication.Recovery;
+import org.posthouse.wire.AtomicFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -131,7 +131,7 @@ final class OutvotedMail implements AutoCloseable {
     private void setAside(Path making, Path folder) throws IOException {
         Durable.syncFolder(making);
         Files.createDirectories(setAside);
-        Files.move(making, folder, StandardCopyOption.ATOMIC_MOVE);
+        AtomicFiles.rename(making, folder);
         Durable.syncFolder(setAside);
         loop.nudge();
     }
@@ -224,7 +224,7 @@ final class OutvotedMail implements AutoCloseable {
                 return false;
             }
             Salvage.Result result = new Salvage(replica, fork.get(), homes.of(name), folder).run();
-            Durable.write(folder.resolve(RESULT), Json.bytes(result));
+            AtomicFiles.write(folder.resolve(RESULT), Json.bytes(result));
             LOG.warn(
                     "{}: {} messages that only the outvoted replica had were delivered again; {} are kept in {}",
                     name,

@@ -32,10 +32,10 @@ import org.posthouse.link.call.CallContext;
 import org.posthouse.link.call.LinkCall;
 import org.posthouse.link.call.Offer;
 import org.posthouse.link.call.RequestCodec;
-import org.posthouse.replication.Durable;
 import org.posthouse.replication.GroupMember;
 import org.posthouse.replication.GroupName;
 import org.posthouse.replication.PeerGate;
+import org.posthouse.wire.AtomicFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -272,7 +272,7 @@ final class RollbackWatch implements LinkListener, PeerGate, AutoCloseable {
             long progress = applied;
             Optional<RollbackMachine.Saved> due = ask(own -> own.tick(progress));
             if (due.isPresent()) {
-                Durable.write(file, Json.bytes(new Stored(cluster(), due.get())));
+                AtomicFiles.write(file, Json.bytes(new Stored(cluster(), due.get())));
                 tell(() -> machine.saved(due.get()));
             }
             verdict.ifPresent(_ -> greeting.nudge());

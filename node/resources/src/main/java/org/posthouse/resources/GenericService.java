@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.posthouse.cluster.Programs;
 import org.posthouse.cluster.ResourceType;
 import org.posthouse.cluster.ResourceTypeFacts;
 import org.posthouse.cluster.Setting;
 import org.posthouse.feature.ServiceContext;
+import org.posthouse.wire.AtomicFiles;
 
 /// The type `generic-service`: an outside program that runs where its virtual server does. It is started in the
 /// foreground as a child of a small guard (`guard.sh`), which ends it with everything that it started when this
@@ -85,10 +85,9 @@ public final class GenericService implements ResourceType<ServiceContext> {
     /// in the one that it opened.
     private synchronized Path guard() throws IOException {
         Path file = runs.resolve(GUARD);
-        Path next = runs.resolve(GUARD + ".new");
         try (InputStream script = GenericService.class.getResourceAsStream(GUARD)) {
-            Files.copy(script, next, StandardCopyOption.REPLACE_EXISTING);
+            AtomicFiles.write(file, script.readAllBytes(), AtomicFiles.Sync.NONE);
         }
-        return Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+        return file;
     }
 }

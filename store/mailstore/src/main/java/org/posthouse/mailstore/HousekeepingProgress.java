@@ -7,7 +7,7 @@ import java.util.Arrays;
 import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.ByteWriter;
 import org.posthouse.mailstore.index.Hashes;
-import org.posthouse.replication.Durable;
+import org.posthouse.wire.AtomicFiles;
 
 /// The positions of housekeeping's long passes, kept in a file across restarts. Without it they start over.
 public final class HousekeepingProgress {
@@ -68,7 +68,7 @@ public final class HousekeepingProgress {
             return;
         }
         try {
-            Durable.write(
+            AtomicFiles.write(
                     file,
                     new ByteWriter(64)
                             .blob(fields)

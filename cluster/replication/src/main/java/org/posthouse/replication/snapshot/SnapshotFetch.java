@@ -6,7 +6,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,6 +18,7 @@ import java.util.zip.CRC32C;
 import org.posthouse.replication.GroupName;
 import org.posthouse.replication.MemberId;
 import org.posthouse.replication.ReplicatedState;
+import org.posthouse.wire.AtomicFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -171,7 +171,7 @@ public final class SnapshotFetch {
             throw new IOException(
                     "file " + file.name() + " of the snapshot at " + index + " from " + from + " arrived damaged");
         }
-        Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
+        AtomicFiles.rename(part, target);
     }
 
     private void fetch(Path part, long index, ReplicatedState.CheckpointFile file) throws IOException {

@@ -8,7 +8,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.HashSet;
@@ -30,6 +29,7 @@ import org.posthouse.replication.GroupName;
 import org.posthouse.replication.Position;
 import org.posthouse.replication.RaftMeta;
 import org.posthouse.replication.ReplicatedState.CheckpointFile;
+import org.posthouse.wire.AtomicFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -217,7 +217,7 @@ public final class Snapshots implements AutoCloseable {
     /// The same. It replaces one at the same position, whose files may have been compacted or repaired since.
     Whole complete(SnapshotBuilder files, Position position) throws IOException {
         Manifest manifest = new Manifest(position, files.finish());
-        Durable.write(files.folder().resolve(Manifest.NAME), manifest.encode());
+        AtomicFiles.write(files.folder().resolve(Manifest.NAME), manifest.encode());
         lock.lock();
         try {
             checkOpen();
@@ -230,7 +230,7 @@ public final class Snapshots implements AutoCloseable {
             }
             String name = String.format("%019d-%d", position.index(), position.term());
             Path target = folder.resolve(Files.exists(folder.resolve(name)) ? name + ".1" : name);
-            Files.move(files.folder(), target, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.rename(files.folder(), target);
             Durable.syncFolder(folder);
             links.put(target, files.linked());
             Optional.ofNullable(spare.getAndSet(null)).ifPresent(retired::add);
@@ -243,7 +243,8 @@ public final class Snapshots implements AutoCloseable {
 
     /// Renames it first: a folder with a snapshot's name must be whole.
     private void retire(Whole old) throws IOException {
-        Path renamed = Files.move(old.folder(), scratch(), StandardCopyOption.ATOMIC_MOVE);
+        Path renamed = scratch();
+        AtomicFiles.rename(old.folder(), renamed);
         retired.add(new Reusable(renamed, Objects.requireNonNullElse(links.remove(old.folder()), Set.of())));
         Durable.syncFolder(folder);
     }

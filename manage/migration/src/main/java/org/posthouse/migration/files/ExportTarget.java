@@ -7,13 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.apache.commons.io.file.PathUtils;
+import org.posthouse.wire.AtomicFiles;
 import org.posthouse.wire.LogText;
 
 /// The new folder or zip file of an export, for its owner's eyes only. It gets its name when it is complete.
@@ -81,7 +81,7 @@ final class ExportTarget implements AutoCloseable {
         if (zip != null) {
             zip.close();
         }
-        Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
+        AtomicFiles.rename(partial, target);
     }
 
     @Override

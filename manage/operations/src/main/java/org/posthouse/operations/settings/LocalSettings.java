@@ -17,13 +17,13 @@ import org.posthouse.cluster.SettingType;
 import org.posthouse.imap.ImapAccess;
 import org.posthouse.login.AccessFile;
 import org.posthouse.login.LoginThrottle;
-import org.posthouse.replication.Durable;
 import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.Installation;
 import org.posthouse.services.machine.Machine;
 import org.posthouse.services.machine.MachineService;
 import org.posthouse.services.text.Reports;
 import org.posthouse.smtp.SmtpOptions;
+import org.posthouse.wire.AtomicFiles;
 import org.posthouse.wire.Listener;
 import org.posthouse.wire.TextFile;
 
@@ -131,7 +131,7 @@ record LocalSettings(Path folder, boolean frontEnd) {
         byte[] content = (file.toPrettyString() + "\n").getBytes(StandardCharsets.UTF_8);
         var _ = AccessFile.parse(content);
         if (!dryRun) {
-            Durable.write(folder.resolve(AccessFile.NAME), content);
+            AtomicFiles.write(folder.resolve(AccessFile.NAME), content);
         }
         return text(file.path(field), setting.standard());
     }

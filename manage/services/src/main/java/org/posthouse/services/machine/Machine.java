@@ -16,7 +16,7 @@ import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.ClientProtocol.Port;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FirstPlan;
-import org.posthouse.replication.Durable;
+import org.posthouse.wire.AtomicFiles;
 
 /// One machine of a real cluster, in a folder of its own (`/var/lib/posthouse`, say):
 ///
@@ -266,7 +266,7 @@ public record Machine(Path dir) implements Installation {
     private void write(String name, Object content) throws IOException {
         Path file = dir.resolve(name);
         Files.createDirectories(file.getParent());
-        Durable.write(file, JSON.writeValueAsBytes(content));
+        AtomicFiles.write(file, JSON.writeValueAsBytes(content));
     }
 
     private static SortedMap<String, InetSocketAddress> addresses(SortedMap<String, String> given) throws IOException {

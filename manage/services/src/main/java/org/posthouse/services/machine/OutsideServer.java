@@ -17,6 +17,7 @@ import org.posthouse.cluster.FirstPlan.PlannedNode;
 import org.posthouse.link.Authority;
 import org.posthouse.replication.Durable;
 import org.posthouse.replication.SharedFolder;
+import org.posthouse.wire.AtomicFiles;
 import org.posthouse.wire.BootClock;
 import org.posthouse.wire.OwnFolder;
 import org.posthouse.wire.TlsIdentity;
@@ -63,12 +64,12 @@ public record OutsideServer(Path dir) {
         machine.know(settings.name(), HOST, settings.linkPort());
         Files.createDirectories(mail());
         try (SharedFolder first = take(settings, "posthouse server create", true, _ -> {})) {
-            Durable.write(
+            AtomicFiles.write(
                     first.epoch().resolve(NodeSetup.FORMING),
                     JSON.writeValueAsBytes(new Machine.Forming(plan, System.currentTimeMillis())));
         }
         // Last: a folder without it holds none.
-        Durable.write(dir.resolve(FILE), JSON.writeValueAsBytes(settings));
+        AtomicFiles.write(dir.resolve(FILE), JSON.writeValueAsBytes(settings));
     }
 
     /// Whether there is one in the folder.

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.posthouse.cluster.FirstPlan;
 import org.posthouse.cluster.FirstPlan.PlannedNode;
-import org.posthouse.replication.Durable;
+import org.posthouse.wire.AtomicFiles;
 
 /// A sample cluster: all nodes and front ends on this machine, each a process with a loopback address of its own.
 /// Kept in `DIR/cluster.json`; everything else about its layout follows from these few numbers.
@@ -107,7 +107,7 @@ public record SampleCluster(
 
     /// Writes `DIR/cluster.json`, the last step of making a cluster: a folder without it holds none.
     public void save(Path dir) throws IOException {
-        Durable.write(dir.resolve(FILE), JSON.writeValueAsBytes(this));
+        AtomicFiles.write(dir.resolve(FILE), JSON.writeValueAsBytes(this));
     }
 
     /// `n1`, `n2`, ..., and `w1`, if there is a witness, but for those evicted.

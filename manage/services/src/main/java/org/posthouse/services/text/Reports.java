@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.posthouse.support.Report;
+import org.posthouse.wire.AtomicFiles;
 import org.posthouse.wire.JsonMappers;
 
 /// The reports that an operator has had made, as JSON files in `operator/reports/` of the folder, the newest
@@ -46,9 +46,7 @@ public final class Reports {
     public String keep(Report report) throws IOException {
         Files.createDirectories(folder);
         String name = NAME.format(Instant.ofEpochMilli(report.at()));
-        Path draft = folder.resolve(name + ".draft");
-        JSON.writeValue(draft.toFile(), report);
-        Files.move(draft, folder.resolve(name + ".json"), StandardCopyOption.REPLACE_EXISTING);
+        AtomicFiles.write(folder.resolve(name + ".json"), JSON.writeValueAsBytes(report), AtomicFiles.Sync.NONE);
         List<String> names = names();
         for (String old : names.subList(0, Math.max(0, names.size() - KEPT_MAX))) {
             Files.delete(folder.resolve(old + ".json"));

@@ -10,13 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Optional;
 import org.apache.commons.io.file.PathUtils;
 import org.apache.commons.io.function.IOBiConsumer;
 import org.posthouse.backup.Repository;
 import org.posthouse.backup.ResultDraft;
+import org.posthouse.wire.AtomicFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,7 +34,7 @@ public record FolderStorage(Path root) implements Storage {
                 Files.copy(file, out);
                 out.getFD().sync();
             }
-            Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.rename(part, target);
         } catch (IOException e) {
             Files.deleteIfExists(part);
             throw new IOException(root + " cannot be written: " + ResultDraft.reason(e), e);

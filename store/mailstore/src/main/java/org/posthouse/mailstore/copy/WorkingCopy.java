@@ -14,6 +14,7 @@ import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.index.Index;
 import org.posthouse.mailstore.index.RowCursor;
 import org.posthouse.mailstore.index.StoreMemory;
+import org.posthouse.wire.AtomicFiles;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
@@ -108,7 +109,7 @@ public final class WorkingCopy {
     }
 
     private void rename(String from, String to) throws IOException {
-        Files.move(folder.resolve(from), folder.resolve(to), StandardCopyOption.ATOMIC_MOVE);
+        AtomicFiles.rename(folder.resolve(from), folder.resolve(to));
         FileSums.syncFolder(folder);
     }
 

@@ -29,6 +29,7 @@ import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.mailstore.index.MessageRow;
 import org.posthouse.replication.Durable;
+import org.posthouse.wire.AtomicFiles;
 
 /// Delivers the mail of a [LostBranch] again, wherever its users are now. It may be interrupted and run again: each
 /// message is imported under a key of its own, and so arrives once.
@@ -183,7 +184,7 @@ public final class Salvage {
             try {
                 if (message.number() > done) {
                     enqueue(server, message);
-                    Durable.write(progress, Long.toString(message.number()).getBytes(StandardCharsets.US_ASCII));
+                    AtomicFiles.write(progress, Long.toString(message.number()).getBytes(StandardCharsets.US_ASCII));
                 }
                 delivered++;
             } catch (IOException | StoreException e) {

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Collectors;
 import org.posthouse.mailstore.StorageGroup;
-import org.posthouse.replication.Durable;
+import org.posthouse.wire.AtomicFiles;
 
 /// The numbers of segments in which damage was found, kept in a file until [SegmentRepair] has replaced them. If the
 /// file is lost, the scrubber finds them again; a wrong number only costs a rewrite. Thread-safe.
@@ -57,7 +57,7 @@ public final class DamagedSegments {
             if (numbers.isEmpty()) {
                 Files.deleteIfExists(file);
             } else {
-                Durable.write(
+                AtomicFiles.write(
                         file,
                         numbers.stream()
                                 .map(number -> number + "\n")
