@@ -43,7 +43,10 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
-          <execution><goals><goal>test-jar</goal></goals><configuration><skip>false</skip></configuration></execution>
+          <execution>
+            <goals><goal>test-jar</goal></goals>
+            <configuration><skip>false</skip><excludes><exclude>logback-test.xml</exclude></excludes></configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>

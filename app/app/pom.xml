@@ -7,6 +7,7 @@
     <dependency><groupId>org.posthouse</groupId><artifactId>compliance</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>operations</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>console</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>webmail</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>

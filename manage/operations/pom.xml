@@ -8,6 +8,7 @@
     <dependency><groupId>org.posthouse</groupId><artifactId>calls</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>sharing</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>services</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>scheduling</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jdk8</artifactId></dependency>
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>

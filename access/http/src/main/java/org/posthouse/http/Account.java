@@ -29,7 +29,7 @@ public final class Account {
     private final User user;
     private final InetAddress client;
 
-    /// A second factor that was set up.
+    /// The result of setting up a second factor.
     public record Enrolled(String session, List<String> recoveryCodes) {}
 
     /// @param user who is signed in
@@ -44,19 +44,19 @@ public final class Account {
         return user;
     }
 
-    /// The rule for passwords that are set in the console.
+    /// Checks the rule for passwords that are set in the console.
     ///
     /// @throws IllegalArgumentException if it is not met
     public static void requireStrong(String password, String address) {
         if (password.codePointCount(0, password.length()) < PASSWORD_CHARS_MIN
                 || password.length() > SignIn.TYPED_CHARS_MAX
                 || address.toLowerCase(Locale.ROOT).contains(password.toLowerCase(Locale.ROOT))) {
-            throw new IllegalArgumentException("a password has " + PASSWORD_CHARS_MIN + " to " + SignIn.TYPED_CHARS_MAX
-                    + " characters, and is not part of the address");
+            throw new IllegalArgumentException("a password must have " + PASSWORD_CHARS_MIN + " to "
+                    + SignIn.TYPED_CHARS_MAX + " characters, and must not be part of the address");
         }
     }
 
-    /// Also revokes the app passwords.
+    /// Changes the password, which also revokes the app passwords.
     public String changePassword(String current, String wanted) throws IOException {
         requireStrong(wanted, user.address());
         check(current);
@@ -65,7 +65,7 @@ public final class Account {
         return newSession(check(wanted));
     }
 
-    /// Ends all that began with the password alone, in mail programs too.
+    /// Sets up a second factor. Every session that began with the password alone ends, in mail programs too.
     public Enrolled addSecondFactor(String password, Totp key, String code) throws IOException {
         User checked = check(password);
         List<String> recovery =
@@ -91,7 +91,7 @@ public final class Account {
         return drawn;
     }
 
-    /// Also closes the connections that were made with it.
+    /// Revokes an app password, and closes the connections that were made with it.
     public String revokeAppPassword(String name) throws IOException {
         submit(
                 "revoke an app password",
@@ -110,7 +110,7 @@ public final class Account {
         setForward(targets, keepCopy);
     }
 
-    /// The same for somebody whom the OpenID provider has just signed in, and who may have no password.
+    /// Sets the forward of somebody whom the OpenID provider has just signed in, and who may have no password.
     public void forward(WebSession session, String targets, boolean keepCopy) {
         requireJustSignedIn(access, session);
         setForward(targets, keepCopy);
@@ -130,7 +130,7 @@ public final class Account {
         run("forward remove", own("user"));
     }
 
-    /// What is in quarantine for the user, as in a digest: without what was recalled.
+    /// Lists what is in quarantine for the user. Like a digest, it leaves out what was recalled.
     public List<JsonNode> held() {
         return run("quarantine list", own("recipient"))
                 .valueStream()
@@ -153,14 +153,14 @@ public final class Account {
                 own("recipient").put("id", id).put("kind", message.path("kind").asText()));
     }
 
-    /// What the user has deleted lately.
+    /// Lists what the user has deleted lately.
     ///
     /// @param filter options of `undelete list`
     public JsonNode deleted(ObjectNode filter) {
         return run("undelete list", filter.put("user", user.address()));
     }
 
-    /// Brings it back, and says how much.
+    /// Restores deleted mail, and returns a sentence that says how much.
     public String undelete(ObjectNode filter) {
         return run("undelete restore", filter.put("user", user.address()))
                 .path("message")
@@ -183,7 +183,7 @@ public final class Account {
         access.administration.submit(user.address(), client, what, commands);
     }
 
-    /// Unless an administrator has set another password meanwhile.
+    /// Opens a session, unless an administrator has set another password meanwhile.
     private String newSession(User checked) throws IOException {
         ClusterImage image = image();
         User now = RegistryTable.owner(image, user.storedAs())

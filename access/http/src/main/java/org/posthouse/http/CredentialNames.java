@@ -17,13 +17,13 @@ public final class CredentialNames {
         this.access = access;
     }
 
-    /// Of a webmail session.
+    /// Returns the name of a webmail session.
     public static String ofCookie(String secret) {
         return SESSION + WebSession.keyOf(secret);
     }
 
-    /// Of a password or token that has logged a user in. Tokens of the OpenID provider, which clients renew all the
-    /// time, count as the user's password.
+    /// Returns the name of a password or token that has logged a user in. Tokens of the OpenID provider, which clients
+    /// renew all the time, count as the user's password.
     public String ofSecret(String address, String secret) {
         ClusterImage image = access.node.image();
         User user = image.directory().users().get(address);

@@ -40,14 +40,14 @@ import org.slf4j.LoggerFactory;
 
 /// Serves HTTP/1.1 by Helidon on the conversations that it is given. It has no port and no thread of its own.
 public final class HttpServer {
-    /// Of a request.
+    /// The usual limit of a request's body.
     public static final int BODY_BYTES_MAX = HttpRelay.BODY_BYTES_MAX;
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpServer.class);
     private static final Duration SILENCE_MAX = Duration.ofSeconds(30);
     private static final HeaderName FETCH_SITE = HeaderNames.create("Sec-Fetch-Site");
 
-    /// A handler may replace them.
+    /// Every response has these headers, unless its handler replaces them.
     private static final Map<String, String> HEADERS = Map.of(
             "Content-Security-Policy",
             "default-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'self'; frame-ancestors 'none'",
@@ -77,7 +77,7 @@ public final class HttpServer {
         this(services, BODY_BYTES_MAX);
     }
 
-    /// One that takes requests of another size.
+    /// Creates a server with another limit for a request's body.
     public HttpServer(List<HttpService> services, int bodyBytesMax) {
         listener = new Shared(
                 Context.create(),
@@ -139,7 +139,7 @@ public final class HttpServer {
         }
     }
 
-    /// For requests that Helidon refuses before any route sees them.
+    /// Answers the requests that Helidon refuses before any route sees them.
     private static DirectHandlers refusals() {
         DirectHandler handler = (_, _, status, _, _) -> DirectHandler.TransportResponse.builder()
                 .status(status)

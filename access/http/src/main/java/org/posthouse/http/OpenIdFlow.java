@@ -90,7 +90,7 @@ public final class OpenIdFlow {
                 String.join(".", state, nonce, verifier));
     }
 
-    /// The name of the user for whom the provider vouches.
+    /// Returns the name of the user for whom the provider vouches.
     ///
     /// @throws AddressClaim.UnverifiedException if it vouches for the person, but not for the address
     String finish(OpenIdClient client, AddressClaim claim, Returned returned) throws IOException {
@@ -154,7 +154,7 @@ public final class OpenIdFlow {
         return sealing.open(Sealing.Kind.OIDC, client.sealedSecret());
     }
 
-    /// The claims of an ID token (Core section 3.1.3.7).
+    /// Verifies an ID token and returns its claims (Core section 3.1.3.7).
     private JsonNode verified(OpenIdClient client, String token) throws IOException {
         OidcProvider provider = client.provider();
         var expected = new JwtVerifier.Expected(provider.issuer(), client.id(), "sub");

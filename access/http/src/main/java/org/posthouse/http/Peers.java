@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /// Does something with all other nodes at once.
 public final class Peers {
-    /// Of one call.
+    /// How long one call may take.
     public static final Duration DEADLINE = Duration.ofSeconds(2);
 
     private static final Logger LOG = LoggerFactory.getLogger(Peers.class);

@@ -32,7 +32,7 @@ public final class Problem extends RuntimeException {
         this.result = result;
     }
 
-    /// What a client is told of a failure. A fault of ours goes to the log instead.
+    /// Returns what a client is told of a failure. A fault of ours goes to the log instead.
     public static Problem of(Throwable failure) {
         return switch (failure) {
             case Problem problem -> problem;
@@ -55,7 +55,7 @@ public final class Problem extends RuntimeException {
         return status;
     }
 
-    /// The problem details object.
+    /// Returns the problem details object.
     public ObjectNode json() {
         ObjectNode json = JsonNodeFactory.instance
                 .objectNode()

@@ -4,11 +4,11 @@ import java.io.IOException;
 
 /// Encrypts secrets for the registry, so that only nodes can read them.
 public interface Sealing {
-    /// What a secret is. It opens as nothing else.
+    /// The kind of a secret. A secret opens only as the kind that it was sealed as.
     enum Kind {
         /// The key of a second factor.
         TOTP,
-        /// [WebAccess#signingKey]
+        /// The [WebAccess#signingKey], and the private key of a [SharedKeyPair].
         SESSION,
         /// The secret of the [OpenIdClient].
         OIDC

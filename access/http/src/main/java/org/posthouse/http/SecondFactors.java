@@ -42,7 +42,7 @@ public final class SecondFactors {
         this.sealing = sealing;
     }
 
-    /// Whether the user has one.
+    /// Whether the user has a second factor.
     public static boolean has(ClusterImage image, User user) {
         return image.registry().get(TABLE.name(), user.storedAs()).isPresent();
     }
@@ -54,7 +54,7 @@ public final class SecondFactors {
                 .orElse(0);
     }
 
-    /// The command that takes it away.
+    /// Returns the command that removes a user's second factor.
     public static UpdateRegistry remove(ClusterImage image, User user) {
         if (!has(image, user)) {
             throw new IllegalArgumentException(user.address() + " has no second factor");
@@ -75,7 +75,7 @@ public final class SecondFactors {
                 "", write(image, user, new Factor(step, hashes), sealing.seal(Sealing.Kind.TOTP, key.secret())));
     }
 
-    /// Empty if the code is wrong or was used.
+    /// Checks a code; empty if it is wrong or was used.
     Optional<Use> check(ClusterImage image, User user, String code, long now) throws IOException {
         Optional<Registry.Entry> entry = image.registry().get(TABLE.name(), user.storedAs());
         if (entry.isEmpty()) {
@@ -100,7 +100,7 @@ public final class SecondFactors {
         return TABLE.put(user.storedAs(), factor).withSecret(sealed).ifUnchanged(image.registry());
     }
 
-    /// 96 bits, no fewer than the code has, keep the image small.
+    /// The hash is cut to 96 bits, no fewer than the code has, to keep the image small.
     private static String hash(String recoveryCode) {
         return RandomSecrets.hash(recoveryCode).substring(0, 24);
     }

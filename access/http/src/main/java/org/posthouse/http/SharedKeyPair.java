@@ -20,7 +20,7 @@ public final class SharedKeyPair {
         this.name = name;
     }
 
-    /// Empty until it is created.
+    /// Returns the public key; empty until the pair is created.
     public Optional<String> publicKey() {
         return TABLE.get(access.node.image(), name).map(PublicHalf::publicKey);
     }

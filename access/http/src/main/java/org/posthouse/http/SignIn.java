@@ -47,7 +47,7 @@ public final class SignIn {
         this.guard = guard;
     }
 
-    /// The first step.
+    /// Checks the password, which is the first step.
     public Begun withPassword(String name, String password, InetAddress client) throws IOException {
         User user = identify(name, password, client);
         Read read = access.reader.read(); // no older than the user: a second factor may have been added meanwhile
@@ -64,7 +64,7 @@ public final class SignIn {
         return new Begun(secret, needsCode);
     }
 
-    /// The second step, with a code of the app or a recovery code.
+    /// Checks a code of the app or a recovery code, which is the second step.
     ///
     /// @param begun [Begun#secret]
     /// @return the session's secret; empty if the first step is too long ago
@@ -92,7 +92,7 @@ public final class SignIn {
         return Optional.of(secret);
     }
 
-    /// The secret of a link that signs an operator in once, whatever the rules say.
+    /// Returns the secret of a link that signs an operator in once, whatever the rules say.
     public String link(String operator) throws IOException {
         Read read = access.reader.read();
         return access.sessions.open(read, Person.operator(operator), Stage.LINK, "", List.of());
@@ -122,7 +122,7 @@ public final class SignIn {
         }
     }
 
-    /// Whose password it is, for a name as people type it.
+    /// Checks a password, and returns the user. The name may be in any form that people type.
     User identify(String name, String password, InetAddress client) {
         DirectoryImage directory = access.reader.read().image().directory();
         return checkPassword(
@@ -165,7 +165,7 @@ public final class SignIn {
         Duration _ = pace.failed(client, user.address());
     }
 
-    /// One at a time, or many guesses would be looked at before the first is counted.
+    /// Checks one code at a time, or many guesses would be looked at before the first is counted.
     synchronized SecondFactors.Use checkCode(ClusterImage image, User user, String code, InetAddress client)
             throws IOException {
         admit(access.memory.codes, user.address(), client, "totp");

@@ -26,18 +26,18 @@ public record Totp(String secret) {
         }
     }
 
-    /// With a new secret.
+    /// Returns a key with a new secret.
     public static Totp draw() {
         return new Totp(RandomSecrets.of(BASE32, SECRET_CHARS));
     }
 
-    /// What an app reads from the QR code.
+    /// Returns what an app reads from the QR code.
     public String uri(String user) {
         return "otpauth://totp/Posthouse:" + URLEncoder.encode(user, StandardCharsets.UTF_8) + "?secret=" + secret
                 + "&issuer=Posthouse";
     }
 
-    /// The code at a time.
+    /// Returns the code that is valid at a time.
     public String code(long millis) {
         try {
             Mac mac = Mac.getInstance("HmacSHA1");

@@ -35,8 +35,8 @@ public record WebSession(
     static final RegistryTable<WebSession> TABLE =
             new RegistryTable<>(UserRecords.PREFIX + "sessions", WebSession.class);
 
-    /// Apart, since older nodes cannot read their stage, and so that they never take the room of an
-    /// administrator's.
+    /// Webmail's sessions have a table of their own, since older nodes cannot read their stage, and so that they never
+    /// take the room of an administrator's.
     static final RegistryTable<WebSession> WEBMAIL =
             new RegistryTable<>(UserRecords.PREFIX + "webmail-sessions", WebSession.class);
 
@@ -63,22 +63,22 @@ public record WebSession(
         browser = browser == null ? "" : browser;
     }
 
-    /// What it opens: `webmail` or `console`.
+    /// Returns what the session opens: `webmail` or `console`.
     public String kind() {
         return stage == Stage.WEBMAIL ? "webmail" : "console";
     }
 
-    /// Names it in lists.
+    /// Returns the name of the session in lists.
     public String id() {
         return key.substring(key.length() - ID_CHARS);
     }
 
-    /// All who are signed in, newest first.
+    /// Lists the sessions of all who are signed in, newest first.
     public static List<WebSession> list(ClusterImage image, long now) {
         return signedIn(all(image), image, now);
     }
 
-    /// The same for one user.
+    /// Lists one user's sessions, newest first.
     public static List<WebSession> of(ClusterImage image, User user, long now) {
         return signedIn(Stream.of(TABLE, WEBMAIL).flatMap(table -> table.ownedBy(image, user.storedAs())), image, now);
     }
@@ -95,7 +95,7 @@ public record WebSession(
                 .toList();
     }
 
-    /// The command that ends one of these.
+    /// Returns the command that ends one of the given sessions.
     public static UpdateRegistry end(List<WebSession> among, String id) {
         return among.stream()
                 .filter(session -> session.id().equalsIgnoreCase(id))
@@ -104,13 +104,13 @@ public record WebSession(
                 .orElseThrow(() -> new IllegalArgumentException("there is no session " + id));
     }
 
-    /// A new secret for a cookie or link.
+    /// Returns a new secret for a cookie or link.
     static String draw(String owner) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(owner.getBytes(StandardCharsets.UTF_8)) + "."
                 + RandomSecrets.token();
     }
 
-    /// The key that a secret leads to; `""` if it is malformed.
+    /// Returns the key that a secret leads to; `""` if it is malformed.
     static String keyOf(String secret) {
         try {
             byte[] owner = Base64.getUrlDecoder().decode(secret.split("\\.", 2)[0]);
@@ -130,7 +130,8 @@ public record WebSession(
         return UserRecords.owner(key);
     }
 
-    /// Empty for an operator, and once the user is disabled, removed, signed out or has a new password.
+    /// Returns the session's user; empty for an operator, and once the user is disabled, removed, signed out or has a
+    /// new password.
     public Optional<User> user(ClusterImage image) {
         return Optional.ofNullable(image.directory().users().get(name))
                 .filter(user -> user.enabled() && user.storedAs().equals(owner()) && user.generation() <= generation);

@@ -65,8 +65,8 @@ public final class WebSessions {
         return memory.session(session.key()).isPresent();
     }
 
-    /// @param along written together with it, or not at all
-    /// @return its secret
+    /// @param along written together with the session, or not at all
+    /// @return the session's secret
     String open(Read read, Person person, Stage stage, String client, List<Write> along) throws IOException {
         long now = clock.millis();
         Duration lasts = stage != Stage.SIGNED_IN
@@ -126,7 +126,7 @@ public final class WebSessions {
         }
     }
 
-    /// Removes those that were ended here without a quorum; on the coordinator also all others that are over.
+    /// Removes the sessions that were ended here without a quorum; on the coordinator also all others that are over.
     public void sweep(boolean coordinator) throws IOException {
         memory.forget();
         ClusterImage image = access.node.image();

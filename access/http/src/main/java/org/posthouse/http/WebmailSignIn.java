@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 /// lasts long, and so carries no role: the console does not know it, and the rules for administrators' access do not
 /// apply. A refusal is a [Problem].
 public final class WebmailSignIn {
-    /// The prefix keeps neighbouring hosts from setting it.
+    /// The cookie's name. Its prefix keeps neighbouring hosts from setting it.
     public static final String COOKIE = "__Host-mail";
 
     private static final Logger LOG = LoggerFactory.getLogger(WebmailSignIn.class);
@@ -41,7 +41,7 @@ public final class WebmailSignIn {
 
     /// Where somebody signs in.
     ///
-    /// @param name as [WebSession#browser]
+    /// @param name see [WebSession#browser]
     /// @param remember whether they want to stay signed in there
     public record Browser(InetAddress client, String name, boolean remember) {
         /// What `User-Agent` says, and what people call it. Most claim to be those that follow them too.
@@ -67,7 +67,7 @@ public final class WebmailSignIn {
         }
     }
 
-    /// Whose browser sends a request.
+    /// The user and the session behind a request.
     public record Reader(User user, WebSession session) {}
 
     WebmailSignIn(WebAccess access, Directory directory, OpenIdFlow openId) {
@@ -76,8 +76,8 @@ public final class WebmailSignIn {
         this.openId = openId;
     }
 
-    /// Whose session a secret is; empty if it is none, or over. This node's image answers for one that it knows, so
-    /// that reading mail neither asks the coordinator nor waits for a new one.
+    /// Finds the session of a secret; empty if there is none or it is over. This node's image answers for one that it
+    /// knows, so that reading mail neither asks the coordinator nor waits for a new one.
     ///
     /// @throws Problem if this node does not know it and may be behind: the browser is not to think it is signed
     ///     out
@@ -98,7 +98,7 @@ public final class WebmailSignIn {
         return new CredentialNames(access);
     }
 
-    /// The first step.
+    /// Checks the password, which is the first step.
     public SignIn.Begun withPassword(String name, String password, Browser browser) throws IOException {
         User user = access.signIn().identify(name, password, browser.client());
         Read read = newest(); // no older than the user: a second factor may have been added meanwhile
@@ -111,7 +111,7 @@ public final class WebmailSignIn {
                 true);
     }
 
-    /// The second step, as [SignIn#withCode].
+    /// Checks a code, which is the second step; see [SignIn#withCode].
     public Optional<String> withCode(String begun, String code, Browser browser) throws IOException {
         Read read = newest();
         Optional<WebSession> step =

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class InvitationTest {
-    /// As Outlook writes it.
+    /// A time zone in the form that Outlook writes.
     private static final String ZONE = """
             BEGIN:VTIMEZONE
             TZID:(UTC+01:00) Berlin\\, Rome

@@ -196,7 +196,7 @@ class ConsoleTest {
                 "add&password=1", "password&password=1", "password&password=Ann@example.org", "quota&size=2048")) {
             var refused = post("/do", "then=/&address=ann@example.org&operation=user+" + form);
             assertThat(refused.statusCode()).isEqualTo(400);
-            assertThat(refused.body()).contains(form.startsWith("quota") ? "2048 MB" : "password has 10");
+            assertThat(refused.body()).contains(form.startsWith("quota") ? "2048 MB" : "password must have 10");
         }
         assertThat(operations.calls).isEmpty();
         post("/do", "then=/&address=ann&operation=user+add&password=tulip+anvil+ferry");

@@ -178,11 +178,6 @@ final class FakeCluster implements ClusterView {
     }
 
     @Override
-    public String node() {
-        return "n1";
-    }
-
-    @Override
     public ClusterImage image() {
         return image;
     }

@@ -44,7 +44,6 @@ public final class ServingNode implements ClusterView {
         this.workplace = new Machine(setup.folder().resolve("api").toAbsolutePath());
     }
 
-    @Override
     public String node() {
         return setup.name();
     }

@@ -73,7 +73,7 @@ public final class HeaderWriter {
         };
     }
 
-    /// Of an `EmailAddress[]`.
+    /// Reads an `EmailAddress[]`.
     static List<NewField.Person> people(JsonNode value) {
         return array(value).stream()
                 .map(each -> Arguments.of(each, "an address").only("name", "email"))
