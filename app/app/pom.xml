@@ -4,6 +4,7 @@
   <parent><groupId>org.posthouse</groupId><artifactId>posthouse</artifactId><version>0.3.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>app</artifactId>
   <dependencies>
+    <dependency><groupId>org.posthouse</groupId><artifactId>backup</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>compliance</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>operations</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>console</artifactId></dependency>

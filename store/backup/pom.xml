@@ -4,6 +4,9 @@
   <parent><groupId>org.posthouse</groupId><artifactId>posthouse</artifactId><version>0.3.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>backup</artifactId>
   <dependencies>
+    <dependency><groupId>org.posthouse</groupId><artifactId>sharing</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>calls</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>feature</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>jobs</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>cluster</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>mail</artifactId></dependency>

@@ -1,5 +1,6 @@
 package org.posthouse.app;
 
+import org.posthouse.backup.BackupFeature;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -105,7 +106,6 @@ import org.posthouse.services.health.Readings;
 import org.posthouse.services.machine.NodeSetup;
 import org.posthouse.services.machine.SameMachine;
 import org.posthouse.services.machine.SystemdNotify;
-import org.posthouse.services.store.NodeBackups;
 import org.posthouse.session.ClientAccess;
 import org.posthouse.session.CurrentOffer;
 import org.posthouse.session.MailboxLogin;
@@ -292,13 +292,13 @@ public final class NodeProcess {
         features.add(new ProbeCall(node, setup, listen(), egress, signing));
         more.apply(node).forEach(features::add);
         features.add(new ComplianceFeature(node, imap::texts));
+        features.add(new BackupFeature(node, secrets, keys::allKeys, keys::keep));
         features.offerCalls(services);
         NodeAgent started = NodeAgent.start(settings(identity, services), types());
         agent.complete(started);
         AuditService.start(audit, started, services);
         started.beforeLeaving(features::beforeLeaving);
         startOperatorServices(services, started);
-        new NodeBackups(node, started, secrets, keys).start(services, own);
         started.testScanningBy(scanners::validate);
         certificates = new NodeCertificates(setup, started, secrets, way, egress, shown);
         certificates.register(services, identity);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.posthouse.backup.OneNode.ANN;
 import static org.posthouse.backup.OneNode.BOB;
 
+import org.apache.commons.io.function.Uncheck;
+import org.posthouse.feature.secrets.Keyring;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -122,7 +124,7 @@ class WholeRestoreTest {
         var in = new Peer.Incoming(BOB, List.of(), false, List.of());
         var out = new Peer.Outgoing("localhost", lost.address().getPort(), Peer.Tls.NONE, List.of(), BOB, 0, true);
         Peer peer = new Peer("far", "vs1", "far.test", "firm.talk", in, out);
-        lost.node.submit(FeedTable.put(lost.node.image(), peer, lost.node.seal(PASSWORD)));
+        lost.node.submit(FeedTable.put(lost.node.image(), peer, lost.node.secrets.seal(Keyring.Purpose.BACKUP, PASSWORD)));
     }
 
     @AfterAll
@@ -288,11 +290,11 @@ class WholeRestoreTest {
 
         @Override
         public String password(Peer peer) {
-            return node.open(node.image()
+            return Uncheck.get(() -> node.secrets.open(Keyring.Purpose.BACKUP, node.image()
                     .registry()
                     .get(FeedTable.NAME, peer.name())
                     .orElseThrow()
-                    .secret());
+                    .secret()));
         }
 
         @Override

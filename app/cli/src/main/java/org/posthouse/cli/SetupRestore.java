@@ -1,5 +1,6 @@
 package org.posthouse.cli;
 
+import org.posthouse.mailstore.StoreRuntime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -114,7 +115,7 @@ final class SetupRestore {
     /// Writes the machine's folder, but only if the backup can be read.
     void create(SetupFolder folder, Admitting.NodeClaims node) throws IOException {
         ClusterImage saved =
-                SavedCluster.read(target(), BackupKey.read(keyFile.orElseThrow()), at.orElse(Long.MAX_VALUE));
+                SavedCluster.read(target(), BackupKey.read(keyFile.orElseThrow()), at.orElse(Long.MAX_VALUE), StoreRuntime.system());
         if (saved.virtualServers().isEmpty() || saved.directory().domains().isEmpty()) {
             throw new IOException("this restore point has no domain or no virtual server; choose another with --at");
         }

@@ -1,5 +1,8 @@
 package org.posthouse.agent;
 
+import org.posthouse.link.Opening;
+import org.posthouse.link.LinkStream;
+import org.posthouse.mailstore.StorageGroup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -92,6 +95,16 @@ public final class AgentNode implements LocalNode, CallRoutes {
     @Override
     public Optional<MailStore> store(String virtualServer) {
         return agent().flatMap(started -> started.ownedStore(virtualServer));
+    }
+
+    @Override
+    public Optional<StorageGroup> replica(String group) {
+        return agent().flatMap(started -> started.group(group));
+    }
+
+    @Override
+    public LinkStream openBulk(String node, Opening opening) throws IOException {
+        return started().links().openBulk("node:" + node, opening);
     }
 
     @Override

@@ -1,17 +1,17 @@
 package org.posthouse.backup;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
+import org.posthouse.link.call.RequestCodec;
+import org.posthouse.link.call.Codec;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.jobs.Background;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.posthouse.jobs.JobRunner;
 import org.posthouse.link.Link;
@@ -23,41 +23,32 @@ import org.posthouse.wire.LogText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Jobs over links, both sides. A call asks whether the node reaches a location. A stream carries a [BackupRequest],
-/// then progress, then the [BackupResult]; the job goes on if the stream breaks.
+/// Carries jobs over links, at both ends. A stream carries a [BackupRequest], then progress, then the [BackupResult];
+/// the job goes on if the stream breaks.
 public final class BackupService implements LinkService {
+    /// Asks whether a node has the folder with a backup in it, or can work with the bucket.
+    public static final LinkCall<String, Boolean> REACHES = LinkCall.of(
+                    "backup",
+                    RequestCodec.body(Codec.TEXT),
+                    Codec.<Boolean>of(yes -> new byte[] {(byte) (yes ? 1 : 0)}, answer -> answer[0] == 1))
+            .from(LinkServices::nodesAndFullOperators)
+            .within(Duration.ofSeconds(20));
+
     private static final Logger LOG = LoggerFactory.getLogger(BackupService.class);
-    private static final Opening OPENING = new Opening("backup", Collections.emptySortedMap());
+    private static final Opening OPENING = new Opening(REACHES.name(), Collections.emptySortedMap());
     private static final Duration PROGRESS_EVERY = Duration.ofSeconds(5);
     private static final Duration SILENCE_MAX = Duration.ofMinutes(2);
 
-    private final BackupHost host;
-    private final JobRunner runner = new JobRunner("backup-job");
     private final Jobs jobs;
+    private final JobRunner runner;
+    private final Background background;
 
     private record Update(String progress, Optional<BackupResult> result, Optional<String> failure) {}
 
-    /// @param work a folder of its own on the node
-    public BackupService(BackupHost host, Path work, InstantSource clock) throws IOException {
-        this.host = host;
-        this.jobs = new Jobs(host, work, clock, runner);
-    }
-
-    /// Offers jobs and snapshots. Restricted operators get neither: a backup has all mail and all keys.
-    public void register(LinkServices services) {
-        services.register(OPENING.kind(), LinkServices::nodesAndFullOperators, this);
-        services.registerVital(SnapshotService.KIND, LinkServices::nodes, new SnapshotService(host));
-    }
-
-    /// Starts the scheduled backup and drill if they are due; for one thread, every few seconds.
-    public void tick() throws IOException {
-        jobs.tick(BackupSchedule.BACKUP);
-        jobs.tick(BackupSchedule.DRILL);
-    }
-
-    /// Whether a node has the folder with a backup in it, or can work with the bucket.
-    public static boolean reaches(Link node, String location) throws IOException {
-        return node.call(OPENING, location.getBytes(UTF_8), Duration.ofSeconds(20))[0] == 1;
+    BackupService(Jobs jobs, JobRunner runner, Background background) {
+        this.jobs = jobs;
+        this.runner = runner;
+        this.background = background;
     }
 
     /// Has a node do a job.
@@ -86,7 +77,7 @@ public final class BackupService implements LinkService {
 
     @Override
     public byte[] call(Link from, Opening head, byte[] request) throws IOException {
-        return new byte[] {(byte) (jobs.reaches(new String(request, UTF_8)) ? 1 : 0)};
+        return REACHES.answeredBy((_, location) -> jobs.reaches(location)).call(from, head, request);
     }
 
     @Override
@@ -97,10 +88,7 @@ public final class BackupService implements LinkService {
             ResultDraft report = new ResultDraft();
             CompletableFuture<Update> end = runner.reserve().orElseThrow().run(() -> outcome(request, report));
             DataOutputStream out = new DataOutputStream(stream.output());
-            while (end.copy()
-                            .completeOnTimeout(null, PROGRESS_EVERY.toMillis(), TimeUnit.MILLISECONDS)
-                            .join()
-                    == null) {
+            for (background.await(end, PROGRESS_EVERY); !end.isDone(); background.await(end, PROGRESS_EVERY)) {
                 BackupJson.send(out, new Update(report.shown(), Optional.empty(), Optional.empty()));
             }
             BackupJson.send(out, end.join());

@@ -26,7 +26,7 @@ final class ClusterRestore {
     private static final Predicate<String> IMPORT_JOBS = table -> table.startsWith("import-");
 
     private final Restoring job;
-    private final BackupHost host;
+    private final BackupNode host;
     private final Point point;
     private final Point.Configuration saved;
     private final ConfigurationRestore configuration;

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.ClusterImage;
@@ -29,7 +28,7 @@ import org.posthouse.cluster.recovery.CopyRepair;
 import org.posthouse.cluster.recovery.RecoveredGroups;
 
 /// Puts a saved image's configuration into the running cluster.
-record ConfigurationRestore(BackupHost host, ClusterImage saved, ResultDraft report) {
+record ConfigurationRestore(BackupNode host, ClusterImage saved, ResultDraft report) {
     /// Well below the size of a log entry, and of a change of the registry.
     private static final int STEP_BYTES = 128 << 10;
 
@@ -77,12 +76,12 @@ record ConfigurationRestore(BackupHost host, ClusterImage saved, ResultDraft rep
                         && !here.resources().containsKey(each.name()))
                 .forEach(each -> report.notes.add(name + "/" + each.name() + " " + each.properties()
                         + " is not restored; create it once the old machines are off."));
-        long end = System.nanoTime() + ONLINE_WITHIN.toNanos();
+        long end = host.background().nanos() + ONLINE_WITHIN.toNanos();
         while (!host.image().virtualServers().get(group).formed()) {
-            if (System.nanoTime() - end > 0) {
+            if (host.background().nanos() - end > 0) {
                 throw new IOException(name + " did not come online; see 'posthouse status'");
             }
-            LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
+            host.background().sleep(Duration.ofMillis(100));
         }
     }
 

@@ -3,7 +3,6 @@ package org.posthouse.backup;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.FillStep;
@@ -26,7 +25,7 @@ final class FillWriter implements AutoCloseable {
     private final String key;
     private final long from;
     private final ResultDraft report;
-    private final RestoreWorkers commits = new RestoreWorkers(1, Thread.ofVirtual());
+    private final RestoreWorkers commits;
     private final List<FillStep.SavedMessage> batch = new ArrayList<>();
     private long batchBytes;
 
@@ -44,6 +43,7 @@ final class FillWriter implements AutoCloseable {
         this.key = key;
         this.from = from;
         this.report = report;
+        this.commits = new RestoreWorkers(1, reader.runtime.background().threads("restore"));
     }
 
     /// @throws DamagedException if the message is left out; the writer can go on
@@ -125,7 +125,7 @@ final class FillWriter implements AutoCloseable {
         }
 
         void stage() throws IOException {
-            stagedId = stagedId == 0 ? ThreadLocalRandom.current().nextLong() | 1 : stagedId;
+            stagedId = stagedId == 0 ? reader.runtime.random().nextLong() | 1 : stagedId;
             var step = new FillStep.Frames(stagedId, stagedLength, crc32c, List.copyOf(frames));
             commits.start(() -> store.execute(new Action.Restore(step)));
             stagedLength += frames.stream().mapToLong(BodyFrame::length).sum();

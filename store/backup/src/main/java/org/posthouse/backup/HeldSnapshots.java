@@ -1,21 +1,21 @@
 package org.posthouse.backup;
 
+import org.apache.commons.io.function.Uncheck;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.io.Closeable;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.apache.commons.io.IOUtils;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.VirtualServer;
-import org.posthouse.link.Link;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.StoreSnapshot;
 import org.slf4j.Logger;
@@ -25,20 +25,20 @@ import org.slf4j.LoggerFactory;
 final class HeldSnapshots implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(HeldSnapshots.class);
 
-    private final BackupHost host;
+    private final BackupNode host;
     private final Map<String, StoreSnapshot> held = new ConcurrentSkipListMap<>();
 
-    HeldSnapshots(BackupHost host) {
+    HeldSnapshots(BackupNode host) {
         this.host = host;
     }
 
-    /// Of all virtual servers at once, since mail travels between them.
+    /// Takes snapshots of all virtual servers at once, since mail travels between them.
     Map<String, StoreSnapshot> all() throws IOException {
-        List<Future<StoreSnapshot>> taken = new ArrayList<>();
-        try (var threads = Executors.newThreadPerTaskExecutor(
-                Thread.ofPlatform().daemon().name("backup-snapshot").factory())) {
-            host.newest().virtualServers().keySet().forEach(group -> taken.add(threads.submit(() -> of(group))));
-        }
+        Executor threads = host.background().heavyThreads("backup-snapshot");
+        List<CompletableFuture<StoreSnapshot>> taken = host.newest().virtualServers().keySet().stream()
+                .map(group -> CompletableFuture.supplyAsync(() -> Uncheck.get(() -> of(group)), threads))
+                .toList();
+        taken.forEach(each -> each.exceptionally(_ -> null).join());
         for (Future<StoreSnapshot> each : taken) {
             if (each.state() == Future.State.FAILED) {
                 throw new IOException(ResultDraft.reason(each.exceptionNow()), each.exceptionNow());
@@ -65,14 +65,14 @@ final class HeldSnapshots implements Closeable {
                 .sorted(Comparator.comparing((String node) -> node.equals(owner))
                         .thenComparing(node -> !node.equals(host.node())))
                 .toList();
-        SnapshotService here = new SnapshotService(host);
+        SnapshotService here = new SnapshotService(host.local());
         Map<String, Long> applied = new LinkedHashMap<>();
         String failure = "";
         for (String node : nodes) {
             try {
                 applied.put(
                         node,
-                        node.equals(host.node()) ? here.applied(group) : RemoteSnapshot.applied(link(node), group));
+                        node.equals(host.node()) ? here.applied(group) : host.local().calls().callNode(node, SnapshotService.APPLIED, group));
             } catch (IOException e) {
                 failure = node + ": " + ResultDraft.reason(e);
             }
@@ -83,7 +83,7 @@ final class HeldSnapshots implements Closeable {
                 try {
                     StoreSnapshot snapshot = node.equals(host.node())
                             ? here.take(group, least)
-                            : new RemoteSnapshot(host, node, group, least);
+                            : new RemoteSnapshot(host.local(), node, group, least);
                     LOG.info("{}: reading the replica on {}; the owner is {}", group, node, owner);
                     return snapshot;
                 } catch (IOException | StoreException e) {
@@ -93,10 +93,6 @@ final class HeldSnapshots implements Closeable {
         }
         throw new IOException(
                 "no current replica of " + image.names().getOrDefault(group, group) + " can be read (" + failure + ")");
-    }
-
-    private Link link(String node) throws IOException {
-        return host.link(node).orElseThrow(() -> new IOException("the node is down"));
     }
 
     /// Lets the replica free the segments that only this snapshot still needs.

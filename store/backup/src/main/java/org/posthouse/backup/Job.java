@@ -14,8 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
@@ -39,7 +37,7 @@ final class Job implements Closeable {
     /// Time to undo a change of the retention that drops restore points.
     private static final Duration EXPIRY_DELAY = Duration.ofDays(1);
 
-    private final BackupHost host;
+    private final BackupNode host;
     private final BackupRequest request;
     private final ClusterImage image;
     private final Path work;
@@ -50,17 +48,16 @@ final class Job implements Closeable {
     private Optional<PackReader> reader = Optional.empty();
 
     Job(
-            BackupHost host,
+            BackupNode host,
             BackupRequest request,
             ClusterImage image,
             Path parent,
-            InstantSource clock,
             ResultDraft report) {
         this.host = host;
         this.request = request;
         this.image = image;
-        this.work = parent.resolve(UUID.randomUUID().toString());
-        this.clock = clock;
+        this.work = parent.resolve(host.nonce());
+        this.clock = host.local().clock();
         this.now = clock.instant();
         this.report = report;
         this.snapshots = new HeldSnapshots(host);
@@ -96,7 +93,7 @@ final class Job implements Closeable {
                 target().storage(),
                 BackupKey.parse(key),
                 Files.createDirectories(
-                        work, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"))));
+                        work, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"))), host.runtime());
     }
 
     private Repository existing() throws IOException {
@@ -325,7 +322,7 @@ final class Job implements Closeable {
             if (move.isEmpty() || clock.instant().isAfter(deadline)) {
                 return move;
             }
-            LockSupport.parkNanos(CATALOG_POLL.toNanos());
+            host.background().sleep(CATALOG_POLL);
         }
     }
 
@@ -412,7 +409,7 @@ final class Job implements Closeable {
             warn("damaged packs will be recorded when the running backup ends; see the log of " + host.node());
             Instant deadline = clock.instant().plus(CATALOG_WAIT_MAX);
             while (!writer.free(host.image()) && clock.instant().isBefore(deadline)) {
-                LockSupport.parkNanos(CATALOG_POLL.toNanos());
+                host.background().sleep(CATALOG_POLL);
             }
         }
         writer.acquire(host.newest(), "check", List.of());

@@ -2,10 +2,8 @@ package org.posthouse.backup;
 
 import java.io.IOException;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.posthouse.cluster.BackupStatus.Field;
@@ -18,15 +16,13 @@ import org.posthouse.cluster.change.UpdateRegistry;
 final class JobLock {
     private static final long DOWN_MILLIS = 60_000;
 
-    private final BackupHost host;
+    private final BackupNode host;
     private final Field field;
-    private final InstantSource clock;
 
     /// The entry of this process' job, or `""`.
     private String own = "";
 
-    JobLock(BackupHost host, Field field, InstantSource clock) {
-        this.clock = clock;
+    JobLock(BackupNode host, Field field) {
         this.host = host;
         this.field = field;
     }
@@ -34,7 +30,7 @@ final class JobLock {
     /// @param image by which the job was decided on
     synchronized void acquire(ClusterImage image, String job, List<UpdateRegistry.Write> besides) throws IOException {
         requireFree(image);
-        String entry = host.node() + " " + job + " " + UUID.randomUUID() + " " + clock.millis();
+        String entry = host.node() + " " + job + " " + host.nonce() + " " + host.local().clock().millis();
         write(image, entry, "", besides);
         own = entry;
     }

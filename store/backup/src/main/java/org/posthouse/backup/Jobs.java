@@ -29,7 +29,7 @@ final class Jobs {
     /// known.
     private static final long UNCLAIMED_MILLIS = Duration.ofMinutes(5).toMillis();
 
-    private final BackupHost host;
+    private final BackupNode host;
     private final Path work;
     private final InstantSource clock;
     private final JobRunner runner;
@@ -37,20 +37,25 @@ final class Jobs {
     private final JobLock restorer;
     private final JobLock verifier;
     private final Map<BackupSchedule, Long> idleSince = new ConcurrentHashMap<>();
+    private volatile boolean started;
 
-    /// @param work a folder of its own, which is emptied
-    Jobs(BackupHost host, Path work, InstantSource clock, JobRunner runner) throws IOException {
+    Jobs(BackupNode host, JobRunner runner) {
         this.runner = runner;
         this.host = host;
-        this.work = work;
-        this.clock = clock;
-        writer = new JobLock(host, Field.WRITER, clock);
-        restorer = new JobLock(host, Field.RESTORER, clock);
-        verifier = new JobLock(host, Field.VERIFIER, clock);
+        this.work = host.local().folder().resolve("backup-work");
+        this.clock = host.local().clock();
+        writer = new JobLock(host, Field.WRITER);
+        restorer = new JobLock(host, Field.RESTORER);
+        verifier = new JobLock(host, Field.VERIFIER);
+    }
+
+    /// Deletes the temporary files of an earlier process. No job runs before that.
+    void start() throws IOException {
         Stream.of(BackupSchedule.values()).forEach(each -> idleSince.put(each, clock.millis()));
         if (Files.isDirectory(work)) {
             PathUtils.cleanDirectory(work);
         }
+        started = true;
     }
 
     /// Starts a job if it is due.
@@ -73,7 +78,7 @@ final class Jobs {
         long due = next.due(image, TrustedClock.latest(clock));
         if (due <= now
                 && (reaches(Field.TARGET.text(image))
-                        || (host.coordinates() && Math.max(idleSince.get(next), due) <= now - UNCLAIMED_MILLIS))) {
+                        || (host.local().coordinates() && Math.max(idleSince.get(next), due) <= now - UNCLAIMED_MILLIS))) {
             runner.offer(next.word(), () -> {
                 try {
                     run(next.request(), image, new ResultDraft());
@@ -93,6 +98,9 @@ final class Jobs {
     }
 
     BackupResult run(BackupRequest request, ResultDraft report) throws IOException {
+        if (!started) {
+            throw new IOException(host.node() + " is still starting");
+        }
         return run(request, host.newest(), report);
     }
 
@@ -101,7 +109,7 @@ final class Jobs {
             verifier.requireFree(image); // A drill's outcome must not be recorded for another target.
         }
         Instant now = clock.instant();
-        try (Job job = new Job(host, request, image, work, clock, report)) {
+        try (Job job = new Job(host, request, image, work, report)) {
             Locked writing = new Locked(writer, image, now.toEpochMilli(), report);
             Locked restoring = new Locked(restorer, image, now.toEpochMilli(), report);
             Locked verifying = new Locked(verifier, image, now.toEpochMilli(), report);

@@ -51,11 +51,11 @@ final class LiveRestore {
     private record Pending(Server server, String user, int turn) {}
 
     private final Restoring job;
-    private final BackupHost host;
+    private final BackupNode host;
     private final Point point;
     private final ResultDraft report;
     private final List<Server> servers;
-    private final AtomicLong progressDue = new AtomicLong(System.nanoTime() + CLOSED_MAX.toNanos());
+    private final AtomicLong progressDue;
     private final Set<String> unreadable = ConcurrentHashMap.newKeySet();
     private RestoreProgress total;
 
@@ -64,6 +64,7 @@ final class LiveRestore {
         this.point = point;
         host = job.host();
         report = job.report();
+        progressDue = new AtomicLong(host.background().nanos() + CLOSED_MAX.toNanos());
         servers = point.servers().keySet().stream()
                 .map(group -> new Server(
                         group,
@@ -73,7 +74,7 @@ final class LiveRestore {
     }
 
     /// Removes what the stores keep of a restore.
-    static void clear(BackupHost host) throws IOException {
+    static void clear(BackupNode host) throws IOException {
         for (String group : host.newest().virtualServers().keySet()) {
             UserMail store = host.mail(group, FolderFill.OWNER);
             while (store.hasMemos("")) {
@@ -83,7 +84,7 @@ final class LiveRestore {
     }
 
     /// `restore cluster --abandon`.
-    static String abandon(BackupHost host) throws IOException {
+    static String abandon(BackupNode host) throws IOException {
         ClusterImage image = host.newest();
         RestoreProgress progress =
                 RestoreProgress.of(image).orElseThrow(() -> new IOException("there is no restore to abandon"));
@@ -119,7 +120,7 @@ final class LiveRestore {
         if (!BackupStatus.restorePending(host.image())) {
             publish();
         }
-        try (var workers = new RestoreWorkers(WORKERS, Thread.ofPlatform().daemon())) {
+        try (var workers = new RestoreWorkers(WORKERS, host.background().heavyThreads("restore"))) {
             for (Round round : Round.values()) {
                 for (Pending account : accounts) {
                     workers.start(() -> fill(account, round, workers));
@@ -207,7 +208,7 @@ final class LiveRestore {
     private void goOn(RestoreWorkers workers) throws IOException {
         workers.check();
         long due = progressDue.get();
-        long now = System.nanoTime();
+        long now = host.background().nanos();
         if (now - due >= 0 && progressDue.compareAndSet(due, now + PROGRESS_EVERY.toNanos())) {
             publish();
         }
@@ -224,7 +225,7 @@ final class LiveRestore {
                 Field.RESTORE_PENDING.set(""),
                 progress().write()));
         report.showAs(() -> "users are served; restored " + progress().text());
-        progressDue.set(System.nanoTime() + PROGRESS_EVERY.toNanos());
+        progressDue.set(host.background().nanos() + PROGRESS_EVERY.toNanos());
     }
 
     private RestoreProgress progress() {

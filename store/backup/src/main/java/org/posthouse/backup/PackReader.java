@@ -1,5 +1,6 @@
 package org.posthouse.backup;
 
+import org.posthouse.mailstore.StoreRuntime;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -20,6 +21,7 @@ final class PackReader implements Closeable {
     private static final long CACHE_BYTES = 2L << 30;
     private static final int IN_MEMORY_BYTES_MAX = 1 << 20;
 
+    final StoreRuntime runtime;
     private final PackCache cache;
     private byte[] scratch; // null until it is needed
 
@@ -33,16 +35,17 @@ final class PackReader implements Closeable {
     }
 
     PackReader(Repository repository, long cacheBytesBase) {
-        this(new PackCache(repository, cacheBytesBase));
+        this(new PackCache(repository, cacheBytesBase), repository.runtime());
     }
 
-    private PackReader(PackCache cache) {
+    private PackReader(PackCache cache, StoreRuntime runtime) {
+        this.runtime = runtime;
         this.cache = cache;
     }
 
     /// One with the same cache, for another thread.
     PackReader fork() {
-        return new PackReader(cache);
+        return new PackReader(cache, runtime);
     }
 
     /// @throws DamagedException if the file is not as it was written

@@ -122,7 +122,7 @@ final class PackWriter implements Closeable {
                         throw new UncheckedIOException(e);
                     }
                 },
-                Thread.ofPlatform().daemon().name("backup-pack")::start);
+                repository.runtime().background().heavyThreads("backup-pack"));
     }
 
     private void await(int left) throws IOException {

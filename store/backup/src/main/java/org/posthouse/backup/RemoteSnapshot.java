@@ -1,5 +1,6 @@
 package org.posthouse.backup;
 
+import org.posthouse.feature.LocalNode;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
@@ -10,10 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import org.apache.commons.io.input.BoundedInputStream;
 import org.posthouse.backup.SnapshotService.Read;
-import org.posthouse.link.Link;
 import org.posthouse.link.LinkStream;
 import org.posthouse.link.Opening;
 import org.posthouse.mailstore.Queued;
@@ -33,8 +32,8 @@ final class RemoteSnapshot implements StoreSnapshot {
     private final DataOutputStream out;
     private final Header header;
 
-    RemoteSnapshot(BackupHost host, String node, String group, long least) throws IOException {
-        stream = host.openBulk(node, opening(group, least));
+    RemoteSnapshot(LocalNode local, String node, String group, long least) throws IOException {
+        stream = local.openBulk(node, new Opening(SnapshotService.APPLIED.name(), SnapshotService.fields(group, least)));
         in = new DataInputStream(stream.input());
         out = new DataOutputStream(new BufferedOutputStream(stream.output()));
         try {
@@ -44,15 +43,6 @@ final class RemoteSnapshot implements StoreSnapshot {
             stream.close();
             throw e;
         }
-    }
-
-    static long applied(Link node, String group) throws IOException {
-        return BackupJson.MAPPER.readValue(
-                node.call(opening(group, 0), new byte[0], Duration.ofSeconds(10)), Long.class);
-    }
-
-    private static Opening opening(String group, long least) {
-        return new Opening(SnapshotService.KIND, new TreeMap<>(Map.of("group", group, "least", Long.toString(least))));
     }
 
     private <T> T ask(Class<T> answer, Object... request) throws IOException {

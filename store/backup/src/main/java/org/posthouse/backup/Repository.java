@@ -1,5 +1,6 @@
 package org.posthouse.backup;
 
+import org.posthouse.mailstore.StoreRuntime;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,7 +36,8 @@ import org.posthouse.backup.storage.Storage;
 /// much depends on each.
 ///
 /// @param work a folder for temporary files
-public record Repository(Storage storage, BackupKey key, Path work) {
+/// @param runtime gives threads, time and randomness to those who read and write the backup
+public record Repository(Storage storage, BackupKey key, Path work, StoreRuntime runtime) {
     public static final String LABEL = "posthouse-backup.json";
     public static final String CATALOG = "catalog.json.gz.age";
     static final int BUFFER_BYTES = 64 << 10;

@@ -1,25 +1,24 @@
 package org.posthouse.backup;
 
+import java.util.concurrent.Executor;
 import java.io.IOException;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.commons.io.function.IORunnable;
 /// Runs a bounded number of tasks at a time. The first failure is thrown by the next call. For one calling thread.
-
 final class RestoreWorkers implements AutoCloseable {
     /// For small commits, which share their fsyncs.
     static final int COMMITS = 16;
 
     private final int count;
     private final Semaphore free;
-    private final ThreadFactory threads;
+    private final Executor threads;
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
 
-    RestoreWorkers(int count, Thread.Builder threads) {
+    RestoreWorkers(int count, Executor threads) {
         this.count = count;
         this.free = new Semaphore(count);
-        this.threads = threads.name("restore").factory();
+        this.threads = threads;
     }
 
     /// Waits for a free worker.
@@ -28,7 +27,7 @@ final class RestoreWorkers implements AutoCloseable {
         boolean started = false;
         try {
             check();
-            threads.newThread(() -> run(task)).start();
+            threads.execute(() -> run(task));
             started = true;
         } finally {
             if (!started) {

@@ -22,7 +22,7 @@ import org.posthouse.mailstore.UserMail;
 
 /// What the restores of one job share.
 record Restoring(
-        BackupHost host,
+        BackupNode host,
         Repository repository,
         PackReader reader,
         HeldSnapshots live,

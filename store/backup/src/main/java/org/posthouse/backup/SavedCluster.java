@@ -1,5 +1,6 @@
 package org.posthouse.backup;
 
+import org.posthouse.mailstore.StoreRuntime;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -15,10 +16,10 @@ public final class SavedCluster {
     /// The image of the last restore point up to a Unix time.
     ///
     /// @throws IOException if there is none that this release can restore with this key
-    public static ClusterImage read(Target target, BackupKey key, long at) throws IOException {
+    public static ClusterImage read(Target target, BackupKey key, long at, StoreRuntime runtime) throws IOException {
         Path work = Files.createTempDirectory("posthouse-restore");
         try {
-            Repository repository = new Repository(target.storage(), key, work);
+            Repository repository = new Repository(target.storage(), key, work, runtime);
             if (!repository.exists()) {
                 throw new IOException("there is no backup in " + target);
             }

@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -35,7 +34,6 @@ import org.posthouse.mailstore.UserMail;
 import org.posthouse.mailstore.apply.ArticleNumbers;
 import org.posthouse.mailstore.records.RecordLifetime;
 import org.posthouse.mailstore.records.RecordRestore;
-import org.posthouse.wire.TrustedClock;
 
 /// Restores a virtual server: its accounts, and in their own place also quarantine, memos and the queue.
 final class ServerRestore {
@@ -116,7 +114,7 @@ final class ServerRestore {
         accounts.addAll(List.of(QUARANTINE, Mailbox.LESSONS, Mailbox.PUBLIC, Mailbox.SHARED));
         accounts.retainAll(saved.accounts().keySet());
         Set<String> present = new HashSet<>(live.users());
-        try (var commits = new RestoreWorkers(RestoreWorkers.COMMITS, Thread.ofVirtual())) {
+        try (var commits = new RestoreWorkers(RestoreWorkers.COMMITS, reader.runtime.background().threads("restore"))) {
             for (String user : accounts) {
                 Optional<Point.Account> account = readAccount(user);
                 if (account.isEmpty()) {
@@ -269,7 +267,7 @@ final class ServerRestore {
                 SortedMap<String, String> memos = texts(page);
                 missing.retain(table, memos);
                 memos = restore.writes(
-                        table, memos, TrustedClock.system().latest().toEpochMilli());
+                        table, memos, reader.runtime.clock().latest().toEpochMilli());
                 count += memos.keySet().stream().filter(MissingItems::isItem).count();
                 if (!memos.isEmpty()) {
                     store.execute(new Action.Remember(table, memos));
@@ -287,7 +285,7 @@ final class ServerRestore {
 
     private void records(Predicate<String> tables, Set<RecordLifetime> lifetimes) throws IOException {
         RecordRestore restore = new RecordRestore(live);
-        try (var commits = new RestoreWorkers(RestoreWorkers.COMMITS, Thread.ofVirtual())) {
+        try (var commits = new RestoreWorkers(RestoreWorkers.COMMITS, reader.runtime.background().threads("restore"))) {
             String previous = "";
             for (Point.Memos page : saved.memos()) {
                 String table = page.page().table();
@@ -299,7 +297,7 @@ final class ServerRestore {
                 var writes = new Action.Remember(
                         table,
                         restore.writes(
-                                table, memos, TrustedClock.system().latest().toEpochMilli()));
+                                table, memos, reader.runtime.clock().latest().toEpochMilli()));
                 if (table.equals(previous)) { // The states of its kinds must rise.
                     commits.await();
                 }
@@ -319,7 +317,7 @@ final class ServerRestore {
     }
 
     private boolean requeue(Queued envelope, Point.Ref eml) throws IOException {
-        long id = ThreadLocalRandom.current().nextLong();
+        long id = reader.runtime.random().nextLong();
         try (InputStream in = reader.open(eml)) {
             for (long offset = 0; offset == 0 || offset < eml.size(); offset += PIECE_BYTES) {
                 store.execute(new Action.Restore(new RestoreStep.Stage(

@@ -1,5 +1,12 @@
 package org.posthouse.backup;
 
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.Map;
+import org.posthouse.link.call.RequestCodec;
+import org.posthouse.link.call.Codec;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.feature.LocalNode;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -7,7 +14,6 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.commons.io.function.IOBiConsumer;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
@@ -18,8 +24,13 @@ import org.posthouse.mailstore.StoreSnapshot;
 
 /// Lets other nodes read this node's replicas ([RemoteSnapshot]). A call tells how far a replica is; a stream holds a
 /// snapshot for as long as it lasts.
-record SnapshotService(BackupHost host) implements LinkService {
-    static final String KIND = "backup-snapshot";
+record SnapshotService(LocalNode node) implements LinkService {
+    /// Asks for the index of the last log entry that a node's replica of a storage group has applied.
+    static final LinkCall<String, Long> APPLIED = LinkCall.of(
+                    "backup-snapshot",
+                    RequestCodec.<String>fields(group -> fields(group, 0), head -> head.field("group")),
+                    Codec.json(Long.class))
+            .within(Duration.ofSeconds(10));
 
     private static final Duration CATCH_UP = Duration.ofSeconds(10);
     private static final Duration UNUSED_MAX = Duration.ofDays(7);
@@ -36,29 +47,33 @@ record SnapshotService(BackupHost host) implements LinkService {
         QUEUED
     }
 
+    static SortedMap<String, String> fields(String group, long least) {
+        return new TreeMap<>(Map.of("group", group, "least", Long.toString(least)));
+    }
+
     long applied(String group) throws IOException {
         return replica(group).applied().index();
     }
 
     /// @param least the log entry that it must include
     StoreSnapshot take(String group, long least) throws IOException {
-        long end = System.nanoTime() + CATCH_UP.toNanos();
+        long end = node.background().nanos() + CATCH_UP.toNanos();
         while (applied(group) < least) {
-            if (System.nanoTime() - end > 0) {
+            if (node.background().nanos() - end > 0) {
                 throw new IOException("the replica is behind");
             }
-            LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
+            node.background().sleep(Duration.ofMillis(10));
         }
         return StoreSnapshot.of(replica(group));
     }
 
     private StorageGroup replica(String group) throws IOException {
-        return host.replica(group).orElseThrow(() -> new IOException("no replica is open"));
+        return node.replica(group).orElseThrow(() -> new IOException("no replica is open"));
     }
 
     @Override
     public byte[] call(Link from, Opening head, byte[] request) throws IOException {
-        return BackupJson.MAPPER.writeValueAsBytes(applied(head.field("group")));
+        return APPLIED.answeredBy((_, group) -> applied(group)).call(from, head, request);
     }
 
     @Override

@@ -7,5 +7,5 @@
 /// **Promises**: a restore point is listed only when all its objects are stored; no object is deleted within two days
 /// of its last use; a restore deletes no message that it does not bring, and names what it cannot read.
 ///
-/// **To read first**: [Jobs], then [BackupRun], [MailRestore] and [LiveRestore].
+/// **To read first**: [BackupFeature] and [Jobs], then [BackupRun], [MailRestore] and [LiveRestore].
 package org.posthouse.backup;

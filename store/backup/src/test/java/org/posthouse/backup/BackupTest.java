@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.posthouse.mailstore.StoreRuntime;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -47,7 +48,7 @@ class BackupTest extends WithBackup {
             other.now = node.now;
             other.run(named(new BackupRequest.Setup(Optional.empty(), Optional.empty(), Optional.empty(), true)));
             String second = other.run(new BackupRequest.Run()).point();
-            Repository repository = new Repository(new FolderStorage(backup), KEY, dir);
+            Repository repository = new Repository(new FolderStorage(backup), KEY, dir, StoreRuntime.system());
             List<String> packs = new ArrayList<>();
             repository.point(second, (name, _) -> packs.add(name));
             assertThat(packs)
@@ -61,7 +62,7 @@ class BackupTest extends WithBackup {
 
     @Test
     void aPackOfEachRunStaysUnpackedForTheNextFolder() throws IOException {
-        Repository repository = new Repository(new FolderStorage(backup), KEY, dir);
+        Repository repository = new Repository(new FolderStorage(backup), KEY, dir, StoreRuntime.system());
         PackReader reader = new PackReader(repository, 0);
         Map<String, Point.Ref> files = new TreeMap<>();
         for (String run : List.of("20260301T000000Z", "20260302T000000Z", "20260303T000000Z")) {

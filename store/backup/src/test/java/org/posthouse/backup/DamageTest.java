@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import org.posthouse.mailstore.StoreRuntime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,10 +60,10 @@ class DamageTest extends WithBackup {
     @Test
     void aDrillComparesWithTheSource() throws IOException {
         node.append(ANN, "A", "one");
-        Repository repository = new Repository(new FolderStorage(backup), KEY, dir);
+        Repository repository = new Repository(new FolderStorage(backup), KEY, dir, StoreRuntime.system());
         Point point = repository.point(backUp()).orElseThrow();
         try (OneNode other = new OneNode(dir.resolve("other"), ANN);
-                HeldSnapshots source = new HeldSnapshots(other)) {
+                HeldSnapshots source = new HeldSnapshots(other.host)) {
             other.append(ANN, "A", "two");
             ResultDraft report = new ResultDraft();
             new Drill(repository, new PackReader(repository), Long.MAX_VALUE, report)
@@ -105,15 +106,15 @@ class DamageTest extends WithBackup {
     @Test
     void aKilledNodeLeavesNoRestorePoint() throws IOException {
         node.append(ANN, "A", "one");
-        JobLock lock = new JobLock(node, BackupStatus.Field.WRITER, () -> node.now);
+        JobLock lock = new JobLock(node.host, BackupStatus.Field.WRITER);
         lock.acquire(node.image(), "backup", List.of());
         assertThatThrownBy(() -> lock.acquire(node.image(), "drill", List.of()))
                 .hasMessageStartingWith("a backup is running on old");
-        Repository repository = new Repository(new FolderStorage(backup), KEY, dir);
+        Repository repository = new Repository(new FolderStorage(backup), KEY, dir, StoreRuntime.system());
         Path left;
         try (BackupRun run = new BackupRun(
                         repository, repository.catalog(), Repository.FORMAT, node.now, () -> {}, new ResultDraft());
-                HeldSnapshots stores = new HeldSnapshots(node)) {
+                HeldSnapshots stores = new HeldSnapshots(node.host)) {
             left = pack(
                     run.write(new Point.Configuration(node.image(), Map.of()), stores)
                             .id(),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.posthouse.mailstore.Mailbox.PUBLIC;
 
+import org.posthouse.mailstore.StoreRuntime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,11 +46,11 @@ class DrillTest extends WithBackup {
                         Action.Change.ADD,
                         Flags.of(Flags.SEEN),
                         OptionalLong.empty())));
-        Repository repository = new Repository(new FolderStorage(backup), KEY, dir);
+        Repository repository = new Repository(new FolderStorage(backup), KEY, dir, StoreRuntime.system());
         DrillRotation next = DrillRotation.START;
         for (long expected : List.of(1L + 2, 4L, 8L, 16L, 32L)) {
             ResultDraft report = new ResultDraft();
-            try (HeldSnapshots live = new HeldSnapshots(node);
+            try (HeldSnapshots live = new HeldSnapshots(node.host);
                     PackReader reader = new PackReader(repository)) {
                 next = new Drill(repository, reader, 2, report)
                         .run(repository.point(backUp()).orElseThrow(), next, node.image(), live);
@@ -65,7 +66,7 @@ class DrillTest extends WithBackup {
         node.append(BOB, "A", "his");
         Path his = pack(backUp(), "messages-1");
         node.append(ANN, "A", "hers");
-        Repository repository = new Repository(new FolderStorage(backup), KEY, dir);
+        Repository repository = new Repository(new FolderStorage(backup), KEY, dir, StoreRuntime.system());
         Point point = repository.point(backUp()).orElseThrow();
         try (PackTable packs = new PackTable(repository.temporary())) {
             repository.write(
@@ -74,7 +75,7 @@ class DrillTest extends WithBackup {
                     new PackSet(),
                     packs);
         }
-        node.require(UpdateRegistry.of(
+        node.host.require(UpdateRegistry.of(
                 "",
                 BackupStatus.Field.DRILL_ROTATION.set(
                         BackupJson.MAPPER.writeValueAsString(DrillRotation.START.at("vs1", BOB, 0)))));
@@ -152,7 +153,7 @@ class DrillTest extends WithBackup {
             answer.complete(0);
             Wait.until("the drill ends", drill::isDone);
             assertThat(drill.get().problems()).isNotEmpty();
-            Repository.Catalog catalog = new Repository(bucket.target().storage(), KEY, dir).catalog();
+            Repository.Catalog catalog = new Repository(bucket.target().storage(), KEY, dir, StoreRuntime.system()).catalog();
             assertThat(catalog.points()).hasSize(2);
             assertThat(List.copyOf(catalog.damaged())).containsExactly(pack);
         } finally {

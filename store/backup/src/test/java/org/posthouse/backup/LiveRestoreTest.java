@@ -129,7 +129,7 @@ class LiveRestoreTest extends WithBackup {
                 new BackupRequest.Run(), new BackupRequest.RestoreServer(NEWEST, BackupRequest.Place.MISSING, "vs1"))) {
             assertThatThrownBy(() -> fresh.run(named(job))).hasMessageContaining("has not finished");
         }
-        fresh.require(new Command.SetClusterProperty("vendor", "changed meanwhile"));
+        fresh.host.require(new Command.SetClusterProperty("vendor", "changed meanwhile"));
         String later = backUp();
 
         BackupResult result = restore();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import org.posthouse.mailstore.StoreRuntime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -109,7 +110,7 @@ class MinioTest extends WithBackup {
     }
 
     private Repository repository() {
-        return new Repository(bucket, KEY, dir);
+        return new Repository(bucket, KEY, dir, StoreRuntime.system());
     }
 
     private void assertLocked(BackupResult run, int days) throws IOException {
@@ -235,7 +236,7 @@ class MinioTest extends WithBackup {
                 minio.close();
             }
         };
-        try (HeldSnapshots stores = new HeldSnapshots(node);
+        try (HeldSnapshots stores = new HeldSnapshots(node.host);
                 BackupRun run = new BackupRun(
                         repository(),
                         repository().catalog(),

@@ -2,6 +2,14 @@ package org.posthouse.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import java.security.SecureRandom;
+import org.posthouse.wire.TrustedClock;
+import org.posthouse.jobs.Background;
+import org.posthouse.calls.Calls;
+import org.posthouse.feature.secrets.Secrets;
+import org.posthouse.feature.LocalNode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,8 +39,6 @@ import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.jobs.Background;
 import org.posthouse.jobs.JobRunner;
 import org.posthouse.link.Link;
-import org.posthouse.link.LinkStream;
-import org.posthouse.link.Opening;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
@@ -53,18 +59,22 @@ import org.posthouse.replication.LocalLog;
 
 /// A cluster of one node in this process: real decisions and stores, no replication and no links. Also for the tests of
 /// higher floors.
-public final class OneNode implements BackupHost, AutoCloseable {
+public final class OneNode implements LocalNode, AutoCloseable {
     public static final String ANN = "ann@example.org";
     public static final String BOB = "bob@example.org";
 
+    public final Secrets secrets;
+    final BackupNode host;
     final Jobs jobs;
     String unreachable = "";
     Runnable beforeEachRequest = () -> {};
     Runnable beforeEachImage = () -> {};
     Instant now = Instant.parse("2026-03-02T12:00:00Z");
-    Map<String, String> keys = Map.of("secret-keys", UUID.randomUUID().toString());
+    String dkimKeys = UUID.randomUUID().toString();
 
     private final Path folder;
+    private final TrustedClock clock = new TrustedClock(() -> now.toEpochMilli(), () -> now.toEpochMilli());
+    private final SecureRandom random = new SecureRandom();
     private final StoreMemory memory = new StoreMemory();
     private final Map<String, StoreService> stores = new ConcurrentHashMap<>();
     /// The one that this class' helpers use.
@@ -83,7 +93,7 @@ public final class OneNode implements BackupHost, AutoCloseable {
         image = new FirstPlan(
                         UUID.randomUUID().toString(),
                         "test",
-                        List.of(new FirstPlan.PlannedNode(node(), "127.0.0.1", 1, 2, "")),
+                        List.of(new FirstPlan.PlannedNode(name(), "127.0.0.1", 1, 2, "")),
                         servers.stream()
                                 .map(name -> new FirstPlan.PlannedServer(
                                         name,
@@ -97,10 +107,10 @@ public final class OneNode implements BackupHost, AutoCloseable {
                 .image(0);
 
         for (String user : users) {
-            apply(new Event.UserPut(new DirectoryImage.User(user, "hash of " + node(), "vs1", true, 0)));
+            apply(new Event.UserPut(new DirectoryImage.User(user, "hash of " + name(), "vs1", true, 0)));
         }
         for (String name : servers) {
-            apply(new Event.OpenRecorded(name, node(), new OpenEpoch(1, 1), 0));
+            apply(new Event.OpenRecorded(name, name(), new OpenEpoch(1, 1), 0));
             StorageGroup group = new StorageGroup(
                     folder.resolve(name.equals("vs1") ? "store" : name),
                     memory,
@@ -109,11 +119,10 @@ public final class OneNode implements BackupHost, AutoCloseable {
             stores.put(name, StoreService.openAlone(group, new LocalLog(group)));
         }
         on("vs1");
-        jobs = new Jobs(
-                this,
-                folder.resolve("work"),
-                () -> now,
-                new JobRunner("backup", () -> now.toEpochMilli(), Runnable::run));
+        secrets = new Secrets(this);
+        host = new BackupNode(this, this::mail, secrets, () -> dkimKeys, kept -> dkimKeys = kept);
+        jobs = new Jobs(host, new JobRunner("backup", () -> now.toEpochMilli(), Runnable::run));
+        jobs.start();
     }
 
     /// Has the helpers use this virtual server from now on.
@@ -242,7 +251,7 @@ public final class OneNode implements BackupHost, AutoCloseable {
     }
 
     @Override
-    public String node() {
+    public String name() {
         return folder.getFileName().toString();
     }
 
@@ -257,12 +266,16 @@ public final class OneNode implements BackupHost, AutoCloseable {
     }
 
     @Override
-    public ClusterImage newest() {
+    public ClusterImage newestImage(Duration within) {
         beforeEachImage.run();
         return image;
     }
 
     @Override
+    public Reply submit(Command command, Duration within) {
+        return submit(command);
+    }
+
     public synchronized Reply submit(Command command) {
         Decision decision = Coordinator.decide(
                 image, new Command.Request(UUID.randomUUID().toString(), command), now.toEpochMilli());
@@ -271,21 +284,10 @@ public final class OneNode implements BackupHost, AutoCloseable {
     }
 
     @Override
-    public Optional<Link> link(String node) {
-        return Optional.empty();
-    }
-
-    @Override
-    public LinkStream openBulk(String node, Opening opening) throws IOException {
-        throw new IOException("no link to " + node);
-    }
-
-    @Override
     public Optional<StorageGroup> replica(String group) {
         return Optional.of(stores.get(group).group());
     }
 
-    @Override
     public UserMail mail(String group, String storedAs) {
         if (storedAs.equals(unreachable)) {
             throw new StoreException(StoreException.Kind.NOT_OPEN, "no owner");
@@ -298,23 +300,48 @@ public final class OneNode implements BackupHost, AutoCloseable {
     }
 
     @Override
-    public String seal(String secret) {
-        return new StringBuilder(secret).reverse().toString();
+    public Path folder() {
+        return folder;
     }
 
     @Override
-    public String open(String sealed) {
-        return seal(sealed);
+    public void onImage(Consumer<ClusterImage> listener) {
+        throw new UnsupportedOperationException();
     }
 
     @Override
-    public Map<String, String> keys() {
-        return keys;
+    public boolean stopped() {
+        return false;
     }
 
     @Override
-    public void addKeys(Map<String, String> added) {
-        keys = added;
+    public Optional<MailStore> store(String virtualServer) {
+        return Optional.ofNullable(stores.get(virtualServer));
+    }
+
+    @Override
+    public Calls calls() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public List<Link> peers() {
+        return List.of();
+    }
+
+    @Override
+    public TrustedClock clock() {
+        return clock;
+    }
+
+    @Override
+    public RandomGenerator random() {
+        return random;
+    }
+
+    @Override
+    public Background background() {
+        return Background.system();
     }
 
     @Override

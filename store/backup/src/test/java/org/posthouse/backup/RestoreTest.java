@@ -62,7 +62,8 @@ class RestoreTest extends WithBackup {
             assertThat(other.image().named().virtualServers()).containsOnlyKeys("sales");
             assertThat(other.image().settings().vendor()).isEqualTo("Acme");
             assertThat(other.image().registry().secrets()).containsExactly("sealed");
-            assertThat(other.keys).isEqualTo(node.keys);
+            assertThat(other.dkimKeys).isEqualTo(node.dkimKeys);
+            assertThat(other.secrets.keys()).isNotEmpty().isEqualTo(node.secrets.keys());
 
             assertThatThrownBy(() -> other.run(named(new BackupRequest.RestoreCluster(NEWEST, false))))
                     .hasMessageContaining("has mail");
@@ -133,9 +134,9 @@ class RestoreTest extends WithBackup {
         node.apply(new Event.UsersPut(IntStream.range(0, 2000)
                 .mapToObj(i -> new DirectoryImage.User(i + "@example.org", "h", "vs1", true, 0))
                 .toList()));
-        node.require(new Command.RenameGroup("vs1", "sales"));
-        node.require(new Command.SetClusterProperty("vendor", "Acme"));
-        node.require(UpdateRegistry.of(
+        node.host.require(new Command.RenameGroup("vs1", "sales"));
+        node.host.require(new Command.SetClusterProperty("vendor", "Acme"));
+        node.host.require(UpdateRegistry.of(
                 "", UpdateRegistry.Write.put("totp", ANN, "{}").withSecret("sealed")));
     }
 

@@ -3,6 +3,7 @@ package org.posthouse.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.posthouse.mailstore.StoreRuntime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ class ResumeTest extends WithBackup {
     }
 
     private Repository repository() {
-        return new Repository(new FolderStorage(backup), KEY, dir);
+        return new Repository(new FolderStorage(backup), KEY, dir, StoreRuntime.system());
     }
 
     private long mailPacks(String run) throws IOException {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.posthouse.mailstore.StoreRuntime;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -76,7 +77,7 @@ class S3Test extends WithBackup {
     void errorsAndSilenceAreTriedAgainButNotForEver() throws IOException {
         node.append(ANN, "A", "one");
         try (FakeBucket bucket = new FakeBucket();
-                HeldSnapshots stores = new HeldSnapshots(node)) {
+                HeldSnapshots stores = new HeldSnapshots(node.host)) {
             Queue<Integer> faults = new ConcurrentLinkedQueue<>(List.of(500, 503, FakeBucket.SILENCE));
             bucket.faults = _ -> Objects.requireNonNullElse(faults.poll(), 0);
             Path file = Files.writeString(dir.resolve("object"), "text");
@@ -84,7 +85,7 @@ class S3Test extends WithBackup {
             assertThat(bucket.objects.get("our backups/a")).asString(UTF_8).isEqualTo("text");
 
             Repository repository =
-                    new Repository(new S3Storage(bucket.target(), Duration.ofMinutes(1), Duration.ZERO), KEY, dir);
+                    new Repository(new S3Storage(bucket.target(), Duration.ofMinutes(1), Duration.ZERO), KEY, dir, StoreRuntime.system());
             bucket.faults = request -> request.contains("/messages-") ? 503 : 0;
             try (BackupRun run = new BackupRun(
                     repository, repository.catalog(), Repository.FORMAT, node.now, () -> {}, new ResultDraft())) {

@@ -2,6 +2,7 @@ package org.posthouse.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.posthouse.mailstore.StoreRuntime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +52,7 @@ class SmallHeapTest {
         int count = Integer.parseInt(arguments[1]);
         PackSet stored = new PackSet();
         Repository repository =
-                new Repository(new SimulatedPacks(new FolderStorage(dir), stored), BackupKey.generate(), dir);
+                new Repository(new SimulatedPacks(new FolderStorage(dir), stored), BackupKey.generate(), dir, StoreRuntime.system());
         try (PackTable packs = new PackTable(repository.temporary())) {
             for (int i = 1; i <= count; i++) {
                 String name = new PackName(SERIES, i).toString();

@@ -2,6 +2,7 @@ package org.posthouse.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.posthouse.mailstore.StoreRuntime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +52,7 @@ class TakeOverTest extends WithBackup {
     @ValueSource(booleans = {false, true})
     void scheduleAndRetentionAreInherited(boolean damaged) throws IOException {
         if (damaged) {
-            Repository repository = new Repository(new FolderStorage(backup), KEY, dir);
+            Repository repository = new Repository(new FolderStorage(backup), KEY, dir, StoreRuntime.system());
             repository.delete(Repository.CATALOG);
             repository.delete(
                     repository.point(all.getLast()).orElseThrow().cluster().pack());

@@ -1,5 +1,8 @@
 package org.posthouse.feature;
 
+import org.posthouse.link.Opening;
+import org.posthouse.link.LinkStream;
+import org.posthouse.mailstore.StorageGroup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,6 +57,11 @@ public interface LocalNode {
     /// Returns a virtual server's mail while this node owns it.
     Optional<MailStore> store(String virtualServer);
 
+    /// Returns this node's replica of a storage group if it is open, whoever owns the group.
+    default Optional<StorageGroup> replica(String group) {
+        return Optional.empty();
+    }
+
     Calls calls();
 
     /// Returns the links to the other nodes that are up, for streams and notices.
@@ -64,6 +72,11 @@ public interface LocalNode {
         return peers().stream()
                 .filter(link -> link.peer().equals("node:" + node))
                 .findFirst();
+    }
+
+    /// Opens a stream for much data. A real node gives it a connection of its own, so that calls do not wait behind it.
+    default LinkStream openBulk(String node, Opening opening) throws IOException {
+        return link(node).orElseThrow(() -> new IOException("there is no link to " + node)).open(opening);
     }
 
     TrustedClock clock();

@@ -1,5 +1,6 @@
 package org.posthouse.transport.signing;
 
+import org.posthouse.wire.AtomicFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -112,9 +113,8 @@ public final class DkimKeys implements Feature {
         OwnFolder.make(folder);
         Path own = folder.resolve(domain);
         OwnFolder.make(own);
-        Path part = own.resolve(selector + "~");
-        Files.writeString(part, encoded);
-        Files.move(part, own.resolve(selector));
+        byte[] bytes = encoded.getBytes(StandardCharsets.UTF_8);
+        AtomicFiles.write(own.resolve(selector), own.resolve(selector + "~"), out -> out.write(bytes), AtomicFiles.Sync.NONE);
         keys.put(domain + " " + selector, key);
         LOG.info("{} has the DKIM key {} in a file now", domain, selector);
     }
@@ -150,6 +150,12 @@ public final class DkimKeys implements Feature {
         return keys.entrySet().stream()
                 .map(each -> each.getKey() + " " + each.getValue().encoded() + "\n")
                 .collect(Collectors.joining());
+    }
+
+    /// Returns the [#keys] of all nodes that answer, for a backup.
+    public String allKeys() {
+        learn();
+        return keys();
     }
 
     /// Adds the keys in a result of [#keys].

@@ -117,7 +117,7 @@ public record BackupOptions(
         List<String> silent = new ArrayList<>();
         for (String name : up) {
             try {
-                if (BackupService.reaches(control.own(name), target.location())) {
+                if (BackupService.REACHES.ask(control.own(name), target.location())) {
                     return control.own(name);
                 }
             } catch (IOException _) {

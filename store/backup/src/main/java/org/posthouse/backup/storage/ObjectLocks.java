@@ -1,5 +1,6 @@
 package org.posthouse.backup.storage;
 
+import org.posthouse.jobs.Background;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,13 +62,13 @@ public record ObjectLocks(S3Storage bucket, String mode, Duration period) {
         long until = Math.min(
                 valid.map(Extended::until).orElse(Long.MAX_VALUE),
                 needed + Math.min(period.toSeconds(), MARGIN_MAX.toSeconds()));
-        lockAll(packs, Instant.ofEpochSecond(until));
+        lockAll(repository.runtime().background(), packs, Instant.ofEpochSecond(until));
         return new Extended(id, mode, until);
     }
 
-    private void lockAll(PackSet packs, Instant until) throws IOException {
+    private void lockAll(Background background, PackSet packs, Instant until) throws IOException {
         try {
-            Parallel.forEach(
+            Parallel.forEach(background,
                     packs.stream().flatMap(pack -> Repository.copies(pack).stream()),
                     PARALLEL_REQUESTS,
                     name -> Uncheck.run(() -> lock(name, until)));

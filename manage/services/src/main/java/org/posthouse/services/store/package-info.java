@@ -1,2 +1,0 @@
-/// Link services for stored mail: public folders, backups, imports and transfers.
-package org.posthouse.services.store;
