@@ -1,6 +1,5 @@
 package org.posthouse.app;
 
-import org.posthouse.backup.BackupFeature;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -21,6 +20,7 @@ import org.posthouse.agent.AgentNode;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.agent.NodeSettings;
 import org.posthouse.agent.OwnershipAuthority;
+import org.posthouse.backup.BackupFeature;
 import org.posthouse.backup.RestoreGate;
 import org.posthouse.cluster.Certificates;
 import org.posthouse.cluster.ClusterImage;

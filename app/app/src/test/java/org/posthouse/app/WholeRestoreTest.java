@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.posthouse.backup.OneNode.ANN;
 import static org.posthouse.backup.OneNode.BOB;
 
-import org.apache.commons.io.function.Uncheck;
-import org.posthouse.feature.secrets.Keyring;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -22,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import javax.net.ssl.SSLContext;
+import org.apache.commons.io.function.Uncheck;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -33,6 +32,7 @@ import org.posthouse.backup.storage.Target;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.delivery.rules.AdminScript;
 import org.posthouse.delivery.rules.SieveScripts;
+import org.posthouse.feature.secrets.Keyring;
 import org.posthouse.folders.FolderChanges;
 import org.posthouse.folders.FolderRole;
 import org.posthouse.folders.FolderSettings;
@@ -124,7 +124,8 @@ class WholeRestoreTest {
         var in = new Peer.Incoming(BOB, List.of(), false, List.of());
         var out = new Peer.Outgoing("localhost", lost.address().getPort(), Peer.Tls.NONE, List.of(), BOB, 0, true);
         Peer peer = new Peer("far", "vs1", "far.test", "firm.talk", in, out);
-        lost.node.submit(FeedTable.put(lost.node.image(), peer, lost.node.secrets.seal(Keyring.Purpose.BACKUP, PASSWORD)));
+        lost.node.submit(
+                FeedTable.put(lost.node.image(), peer, lost.node.secrets.seal(Keyring.Purpose.BACKUP, PASSWORD)));
     }
 
     @AfterAll
@@ -290,11 +291,13 @@ class WholeRestoreTest {
 
         @Override
         public String password(Peer peer) {
-            return Uncheck.get(() -> node.secrets.open(Keyring.Purpose.BACKUP, node.image()
-                    .registry()
-                    .get(FeedTable.NAME, peer.name())
-                    .orElseThrow()
-                    .secret()));
+            return Uncheck.get(() -> node.secrets.open(
+                    Keyring.Purpose.BACKUP,
+                    node.image()
+                            .registry()
+                            .get(FeedTable.NAME, peer.name())
+                            .orElseThrow()
+                            .secret()));
         }
 
         @Override

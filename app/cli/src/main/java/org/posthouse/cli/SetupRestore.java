@@ -1,6 +1,5 @@
 package org.posthouse.cli;
 
-import org.posthouse.mailstore.StoreRuntime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -22,6 +21,7 @@ import org.posthouse.cluster.FirstPlan;
 import org.posthouse.cluster.ServicePorts;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.change.RestoreCommand;
+import org.posthouse.mailstore.StoreRuntime;
 import org.posthouse.operations.Declaration;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.Failures.UsageException;
@@ -114,8 +114,8 @@ final class SetupRestore {
 
     /// Writes the machine's folder, but only if the backup can be read.
     void create(SetupFolder folder, Admitting.NodeClaims node) throws IOException {
-        ClusterImage saved =
-                SavedCluster.read(target(), BackupKey.read(keyFile.orElseThrow()), at.orElse(Long.MAX_VALUE), StoreRuntime.system());
+        ClusterImage saved = SavedCluster.read(
+                target(), BackupKey.read(keyFile.orElseThrow()), at.orElse(Long.MAX_VALUE), StoreRuntime.system());
         if (saved.virtualServers().isEmpty() || saved.directory().domains().isEmpty()) {
             throw new IOException("this restore point has no domain or no virtual server; choose another with --at");
         }

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -30,15 +29,7 @@ public final class JobRunner {
     /// Limits how many jobs of one sort run at once.
     public record Lane(String name, int jobsMax) {}
 
-    /// Uses platform threads: a job may compute for minutes, and would keep a carrier from sessions.
-    public JobRunner(String name) {
-        this(name, task -> Thread.ofPlatform().daemon().name(name).start(task));
-    }
-
-    public JobRunner(String name, Executor threads) {
-        this(name, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), threads);
-    }
-
+    /// Product code gets its runners from [Background].
     public JobRunner(String name, LongSupplier millis, Executor threads) {
         this.name = name;
         this.millis = millis;

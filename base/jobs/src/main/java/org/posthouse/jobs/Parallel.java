@@ -13,14 +13,6 @@ public final class Parallel {
 
     private Parallel() {}
 
-    public static <T> void forEach(Stream<T> all, Consumer<T> change) {
-        forEach(Background.system(), all, change);
-    }
-
-    public static <T> void forEach(Stream<T> all, int threadsMax, Consumer<T> change) {
-        forEach(Background.system(), all, threadsMax, change);
-    }
-
     /// After a failure nothing new is begun, and the failure is thrown once all has ended.
     public static <T> void forEach(Background background, Stream<T> all, Consumer<T> change) {
         forEach(background, all, THREADS, change);

@@ -26,6 +26,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.posthouse.admin.Task.State;
 import org.posthouse.http.Problem;
+import org.posthouse.jobs.Background;
 import org.posthouse.jobs.JobRunner;
 import org.posthouse.jobs.JobRunner.Lane;
 import org.posthouse.link.Link;
@@ -62,7 +63,7 @@ public final class Tasks implements LinkService {
     private final Supplier<List<Link>> others;
     private final InstantSource clock;
     private final TaskFile file;
-    private final JobRunner runner = new JobRunner("task");
+    private final JobRunner runner = Background.system().jobRunner("task");
     private final Map<String, Kept> kept = new LinkedHashMap<>(); // oldest first
 
     private record Kept(Task task, int bytes) {}

@@ -35,6 +35,7 @@ import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.directory.PasswordVerifier;
 import org.posthouse.directory.ProviderTls;
 import org.posthouse.directory.StoredPassword;
+import org.posthouse.jobs.Background;
 import org.posthouse.jobs.JobRunner;
 import org.posthouse.link.Authority;
 import org.posthouse.login.Sasl;
@@ -198,7 +199,7 @@ class ImportJobsTest {
                 new UpdateRegistry(
                         requests.attach(user(), old.url(), Optional.empty(), Optional.of(seal("secret")), Task.COPY),
                         ""));
-        jobs = jobs(new JobRunner("import"));
+        jobs = jobs(Background.system().jobRunner("import"));
         jobs.await(List.of(address), node.image().version(), Duration.ofMinutes(1));
         assertThat(jobs.report(address).orElseThrow().state()).isEqualTo(ImportReport.State.DONE);
     }

@@ -1,8 +1,5 @@
 package org.posthouse.agent;
 
-import org.posthouse.link.Opening;
-import org.posthouse.link.LinkStream;
-import org.posthouse.mailstore.StorageGroup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -21,7 +18,10 @@ import org.posthouse.feature.LocalNode;
 import org.posthouse.jobs.Background;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkServices;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.wire.TrustedClock;
 
 /// A real node as its features see it. It exists before its agent, which needs their resource types to start.

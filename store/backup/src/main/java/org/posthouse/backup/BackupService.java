@@ -1,10 +1,5 @@
 package org.posthouse.backup;
 
-
-import org.posthouse.link.call.RequestCodec;
-import org.posthouse.link.call.Codec;
-import org.posthouse.link.call.LinkCall;
-import org.posthouse.jobs.Background;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -13,12 +8,16 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.posthouse.jobs.Background;
 import org.posthouse.jobs.JobRunner;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.LinkServices;
 import org.posthouse.link.LinkStream;
 import org.posthouse.link.Opening;
+import org.posthouse.link.call.Codec;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.RequestCodec;
 import org.posthouse.wire.LogText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

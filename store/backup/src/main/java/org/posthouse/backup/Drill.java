@@ -106,7 +106,8 @@ final class Drill {
     private void batch(Point.Server saved, IOFunction<String, Optional<Source>> live) throws IOException {
         Path folder = repository.work().resolve("scratch");
         // The node's own mail needs room too, and a failure here must not halt the process.
-        StoreSettings settings = StoreSettings.defaults().withRuntime(repository.runtime())
+        StoreSettings settings = StoreSettings.defaults()
+                .withRuntime(repository.runtime())
                 .withReserveBytes(repository.work().toFile().getUsableSpace() / 2)
                 .withFatal(_ -> {});
         try (StoreMemory memory = new StoreMemory();

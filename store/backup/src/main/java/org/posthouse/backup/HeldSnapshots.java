@@ -1,8 +1,5 @@
 package org.posthouse.backup;
 
-import org.apache.commons.io.function.Uncheck;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Collections;
@@ -10,10 +7,13 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.function.Uncheck;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.mailstore.StoreException;
@@ -72,7 +72,9 @@ final class HeldSnapshots implements Closeable {
             try {
                 applied.put(
                         node,
-                        node.equals(host.node()) ? here.applied(group) : host.local().calls().callNode(node, SnapshotService.APPLIED, group));
+                        node.equals(host.node())
+                                ? here.applied(group)
+                                : host.local().calls().callNode(node, SnapshotService.APPLIED, group));
             } catch (IOException e) {
                 failure = node + ": " + ResultDraft.reason(e);
             }

@@ -47,12 +47,7 @@ final class Job implements Closeable {
     private final HeldSnapshots snapshots;
     private Optional<PackReader> reader = Optional.empty();
 
-    Job(
-            BackupNode host,
-            BackupRequest request,
-            ClusterImage image,
-            Path parent,
-            ResultDraft report) {
+    Job(BackupNode host, BackupRequest request, ClusterImage image, Path parent, ResultDraft report) {
         this.host = host;
         this.request = request;
         this.image = image;
@@ -93,7 +88,8 @@ final class Job implements Closeable {
                 target().storage(),
                 BackupKey.parse(key),
                 Files.createDirectories(
-                        work, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"))), host.runtime());
+                        work, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"))),
+                host.runtime());
     }
 
     private Repository existing() throws IOException {

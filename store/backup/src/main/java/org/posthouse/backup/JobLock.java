@@ -30,7 +30,8 @@ final class JobLock {
     /// @param image by which the job was decided on
     synchronized void acquire(ClusterImage image, String job, List<UpdateRegistry.Write> besides) throws IOException {
         requireFree(image);
-        String entry = host.node() + " " + job + " " + host.nonce() + " " + host.local().clock().millis();
+        String entry = host.node() + " " + job + " " + host.nonce() + " "
+                + host.local().clock().millis();
         write(image, entry, "", besides);
         own = entry;
     }

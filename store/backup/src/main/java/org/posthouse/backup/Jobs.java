@@ -78,7 +78,8 @@ final class Jobs {
         long due = next.due(image, TrustedClock.latest(clock));
         if (due <= now
                 && (reaches(Field.TARGET.text(image))
-                        || (host.local().coordinates() && Math.max(idleSince.get(next), due) <= now - UNCLAIMED_MILLIS))) {
+                        || (host.local().coordinates()
+                                && Math.max(idleSince.get(next), due) <= now - UNCLAIMED_MILLIS))) {
             runner.offer(next.word(), () -> {
                 try {
                     run(next.request(), image, new ResultDraft());

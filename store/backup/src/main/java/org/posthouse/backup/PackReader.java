@@ -1,6 +1,5 @@
 package org.posthouse.backup;
 
-import org.posthouse.mailstore.StoreRuntime;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -14,6 +13,7 @@ import java.util.zip.CRC32C;
 import org.apache.commons.io.IOUtils;
 import org.apache.commons.io.function.IOBiConsumer;
 import org.posthouse.mailstore.Limits;
+import org.posthouse.mailstore.StoreRuntime;
 import org.posthouse.mailstore.segments.BodyFrame;
 
 /// Reads files from packs, each checked before it is handed out. For one thread.

@@ -1,6 +1,5 @@
 package org.posthouse.backup;
 
-import org.posthouse.feature.LocalNode;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import org.apache.commons.io.input.BoundedInputStream;
 import org.posthouse.backup.SnapshotService.Read;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.link.LinkStream;
 import org.posthouse.link.Opening;
 import org.posthouse.mailstore.Queued;
@@ -33,7 +33,8 @@ final class RemoteSnapshot implements StoreSnapshot {
     private final Header header;
 
     RemoteSnapshot(LocalNode local, String node, String group, long least) throws IOException {
-        stream = local.openBulk(node, new Opening(SnapshotService.APPLIED.name(), SnapshotService.fields(group, least)));
+        stream =
+                local.openBulk(node, new Opening(SnapshotService.APPLIED.name(), SnapshotService.fields(group, least)));
         in = new DataInputStream(stream.input());
         out = new DataOutputStream(new BufferedOutputStream(stream.output()));
         try {

@@ -1,6 +1,5 @@
 package org.posthouse.backup;
 
-import org.posthouse.mailstore.StoreRuntime;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,6 +30,7 @@ import org.apache.commons.io.function.IOFunction;
 import org.posthouse.backup.storage.ObjectLocks;
 import org.posthouse.backup.storage.S3Storage;
 import org.posthouse.backup.storage.Storage;
+import org.posthouse.mailstore.StoreRuntime;
 
 /// The objects of a backup in their storage: compressed, then encrypted. All but packs of mail are stored twice, since
 /// much depends on each.

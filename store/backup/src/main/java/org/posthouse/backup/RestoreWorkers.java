@@ -1,11 +1,12 @@
 package org.posthouse.backup;
 
-import java.util.concurrent.Executor;
 import java.io.IOException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.commons.io.function.IORunnable;
 /// Runs a bounded number of tasks at a time. The first failure is thrown by the next call. For one calling thread.
+
 final class RestoreWorkers implements AutoCloseable {
     /// For small commits, which share their fsyncs.
     static final int COMMITS = 16;

@@ -1,6 +1,5 @@
 package org.posthouse.backup;
 
-import org.posthouse.mailstore.StoreRuntime;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -8,6 +7,7 @@ import java.nio.file.Path;
 import org.apache.commons.io.file.PathUtils;
 import org.posthouse.backup.storage.Target;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.mailstore.StoreRuntime;
 
 /// Reads a backup's configuration without a running cluster.
 public final class SavedCluster {

@@ -1,12 +1,5 @@
 package org.posthouse.backup;
 
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.Map;
-import org.posthouse.link.call.RequestCodec;
-import org.posthouse.link.call.Codec;
-import org.posthouse.link.call.LinkCall;
-import org.posthouse.feature.LocalNode;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -14,11 +7,18 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.apache.commons.io.function.IOBiConsumer;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.LinkStream;
 import org.posthouse.link.Opening;
+import org.posthouse.link.call.Codec;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.RequestCodec;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreSnapshot;
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.posthouse.mailstore.Mailbox.PUBLIC;
 
-import org.posthouse.mailstore.StoreRuntime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +25,7 @@ import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.StoreRuntime;
 import org.posthouse.testkit.Wait;
 
 class DrillTest extends WithBackup {
@@ -153,7 +153,8 @@ class DrillTest extends WithBackup {
             answer.complete(0);
             Wait.until("the drill ends", drill::isDone);
             assertThat(drill.get().problems()).isNotEmpty();
-            Repository.Catalog catalog = new Repository(bucket.target().storage(), KEY, dir, StoreRuntime.system()).catalog();
+            Repository.Catalog catalog =
+                    new Repository(bucket.target().storage(), KEY, dir, StoreRuntime.system()).catalog();
             assertThat(catalog.points()).hasSize(2);
             assertThat(List.copyOf(catalog.damaged())).containsExactly(pack);
         } finally {

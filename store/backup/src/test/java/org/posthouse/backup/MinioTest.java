@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import org.posthouse.mailstore.StoreRuntime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +24,7 @@ import org.posthouse.backup.storage.SignatureV4;
 import org.posthouse.backup.storage.Target;
 import org.posthouse.cluster.BackupStatus;
 import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.StoreRuntime;
 import org.posthouse.testkit.Minio;
 import org.posthouse.testkit.Wait;
 import org.w3c.dom.Element;

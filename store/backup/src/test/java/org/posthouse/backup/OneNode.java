@@ -2,17 +2,10 @@ package org.posthouse.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
-import java.security.SecureRandom;
-import org.posthouse.wire.TrustedClock;
-import org.posthouse.jobs.Background;
-import org.posthouse.calls.Calls;
-import org.posthouse.feature.secrets.Secrets;
-import org.posthouse.feature.LocalNode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,6 +16,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.posthouse.calls.Calls;
 import org.posthouse.calls.OwnerWait;
 import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.ClusterImage;
@@ -36,6 +32,8 @@ import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.coordinator.Coordinator;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.feature.LocalNode;
+import org.posthouse.feature.secrets.Secrets;
 import org.posthouse.jobs.Background;
 import org.posthouse.jobs.JobRunner;
 import org.posthouse.link.Link;
@@ -56,6 +54,7 @@ import org.posthouse.mailstore.UserMail;
 import org.posthouse.mailstore.index.MessageRow;
 import org.posthouse.mailstore.index.StoreMemory;
 import org.posthouse.replication.LocalLog;
+import org.posthouse.wire.TrustedClock;
 
 /// A cluster of one node in this process: real decisions and stores, no replication and no links. Also for the tests of
 /// higher floors.

@@ -3,7 +3,6 @@ package org.posthouse.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.posthouse.mailstore.StoreRuntime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +18,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.StoreRuntime;
 
 /// Each message fills a pack, so there is a checkpoint after every second one.
 class ResumeTest extends WithBackup {

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.posthouse.mailstore.StoreRuntime;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -23,6 +22,7 @@ import org.posthouse.backup.storage.S3Storage;
 import org.posthouse.backup.storage.SignatureV4;
 import org.posthouse.backup.storage.Target;
 import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.StoreRuntime;
 
 class S3Test extends WithBackup {
     /// The examples of Amazon's S3 reference, "Signature Calculations for the Authorization Header".
@@ -84,8 +84,11 @@ class S3Test extends WithBackup {
             new S3Storage(bucket.target(), Duration.ofSeconds(1), Duration.ZERO).put("a", file, Sha256.of(file));
             assertThat(bucket.objects.get("our backups/a")).asString(UTF_8).isEqualTo("text");
 
-            Repository repository =
-                    new Repository(new S3Storage(bucket.target(), Duration.ofMinutes(1), Duration.ZERO), KEY, dir, StoreRuntime.system());
+            Repository repository = new Repository(
+                    new S3Storage(bucket.target(), Duration.ofMinutes(1), Duration.ZERO),
+                    KEY,
+                    dir,
+                    StoreRuntime.system());
             bucket.faults = request -> request.contains("/messages-") ? 503 : 0;
             try (BackupRun run = new BackupRun(
                     repository, repository.catalog(), Repository.FORMAT, node.now, () -> {}, new ResultDraft())) {

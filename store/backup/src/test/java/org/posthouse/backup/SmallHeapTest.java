@@ -2,7 +2,6 @@ package org.posthouse.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.posthouse.mailstore.StoreRuntime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.backup.storage.FolderStorage;
 import org.posthouse.backup.storage.Storage;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.mailstore.StoreRuntime;
 import org.posthouse.testkit.Wait;
 
 /// Backup, cleanup and check of a point whose manifest does not fit the heap. `-Dposthouse.test.packs=1300000` is 5 TB.
@@ -51,8 +51,8 @@ class SmallHeapTest {
         Path dir = Path.of(arguments[0]);
         int count = Integer.parseInt(arguments[1]);
         PackSet stored = new PackSet();
-        Repository repository =
-                new Repository(new SimulatedPacks(new FolderStorage(dir), stored), BackupKey.generate(), dir, StoreRuntime.system());
+        Repository repository = new Repository(
+                new SimulatedPacks(new FolderStorage(dir), stored), BackupKey.generate(), dir, StoreRuntime.system());
         try (PackTable packs = new PackTable(repository.temporary())) {
             for (int i = 1; i <= count; i++) {
                 String name = new PackName(SERIES, i).toString();

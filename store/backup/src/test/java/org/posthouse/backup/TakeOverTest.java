@@ -2,7 +2,6 @@ package org.posthouse.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.posthouse.mailstore.StoreRuntime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.posthouse.backup.storage.FolderStorage;
+import org.posthouse.mailstore.StoreRuntime;
 
 /// A backup with 21 daily points, kept '30d 10y'.
 class TakeOverTest extends WithBackup {

@@ -1,8 +1,5 @@
 package org.posthouse.feature;
 
-import org.posthouse.link.Opening;
-import org.posthouse.link.LinkStream;
-import org.posthouse.mailstore.StorageGroup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,7 +13,10 @@ import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.jobs.Background;
 import org.posthouse.link.Link;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.wire.TrustedClock;
 
 /// Everything that a feature uses of the node it runs on. A feature is constructed before the node has started: until
@@ -76,7 +76,9 @@ public interface LocalNode {
 
     /// Opens a stream for much data. A real node gives it a connection of its own, so that calls do not wait behind it.
     default LinkStream openBulk(String node, Opening opening) throws IOException {
-        return link(node).orElseThrow(() -> new IOException("there is no link to " + node)).open(opening);
+        return link(node)
+                .orElseThrow(() -> new IOException("there is no link to " + node))
+                .open(opening);
     }
 
     TrustedClock clock();

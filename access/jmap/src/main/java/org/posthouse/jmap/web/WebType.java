@@ -263,8 +263,7 @@ public final class WebType implements Feature, ResourceType<ServiceContext>, Jma
     /// The resource `web` of one virtual server.
     private final class Web implements Resource {
         private final ServiceContext context;
-        private final JobRunner jobs =
-                new JobRunner("scheduled-mail", job -> node.background().start("scheduled-mail", job));
+        private final JobRunner jobs = node.background().lightJobRunner("scheduled-mail");
         private Engine engine; // guarded by this; null while the resource is offline
 
         Web(ServiceContext context) {

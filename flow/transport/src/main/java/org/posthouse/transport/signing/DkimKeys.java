@@ -1,6 +1,5 @@
 package org.posthouse.transport.signing;
 
-import org.posthouse.wire.AtomicFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,6 +26,7 @@ import org.posthouse.link.call.LinkCall;
 import org.posthouse.link.call.Offer;
 import org.posthouse.link.call.RequestCodec;
 import org.posthouse.mailauth.DkimKey;
+import org.posthouse.wire.AtomicFiles;
 import org.posthouse.wire.OwnFolder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -114,7 +114,8 @@ public final class DkimKeys implements Feature {
         Path own = folder.resolve(domain);
         OwnFolder.make(own);
         byte[] bytes = encoded.getBytes(StandardCharsets.UTF_8);
-        AtomicFiles.write(own.resolve(selector), own.resolve(selector + "~"), out -> out.write(bytes), AtomicFiles.Sync.NONE);
+        AtomicFiles.write(
+                own.resolve(selector), own.resolve(selector + "~"), out -> out.write(bytes), AtomicFiles.Sync.NONE);
         keys.put(domain + " " + selector, key);
         LOG.info("{} has the DKIM key {} in a file now", domain, selector);
     }

@@ -1,6 +1,5 @@
 package org.posthouse.backup.storage;
 
-import org.posthouse.jobs.Background;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,6 +9,7 @@ import org.posthouse.backup.DamagedException;
 import org.posthouse.backup.PackSet;
 import org.posthouse.backup.Repository;
 import org.posthouse.backup.ResultDraft;
+import org.posthouse.jobs.Background;
 import org.posthouse.jobs.Parallel;
 import org.posthouse.wire.HttpConnection;
 import org.w3c.dom.Element;
@@ -68,7 +68,8 @@ public record ObjectLocks(S3Storage bucket, String mode, Duration period) {
 
     private void lockAll(Background background, PackSet packs, Instant until) throws IOException {
         try {
-            Parallel.forEach(background,
+            Parallel.forEach(
+                    background,
                     packs.stream().flatMap(pack -> Repository.copies(pack).stream()),
                     PARALLEL_REQUESTS,
                     name -> Uncheck.run(() -> lock(name, until)));
