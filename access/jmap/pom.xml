@@ -4,6 +4,7 @@
   <parent><groupId>org.posthouse</groupId><artifactId>posthouse</artifactId><version>0.3.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>jmap</artifactId>
   <dependencies>
+    <dependency><groupId>org.posthouse</groupId><artifactId>wire</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>cluster</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>delivery</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>sieve</artifactId></dependency>

@@ -4,6 +4,7 @@
   <parent><groupId>org.posthouse</groupId><artifactId>posthouse</artifactId><version>0.3.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>webmail</artifactId>
   <dependencies>
+    <dependency><groupId>org.posthouse</groupId><artifactId>wire</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>http</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>jmap</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>calendars</artifactId></dependency>

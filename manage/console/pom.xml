@@ -4,6 +4,7 @@
   <parent><groupId>org.posthouse</groupId><artifactId>posthouse</artifactId><version>0.3.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>console</artifactId>
   <dependencies>
+    <dependency><groupId>org.posthouse</groupId><artifactId>wire</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>admin</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>agent</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>quarantine</artifactId></dependency>

@@ -12,6 +12,7 @@ import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.StoreException.Kind;
+import org.posthouse.wire.JsonMappers;
 
 /// Answers a [PeerMessage] message. It checks the caller's rights itself, as for a request from a client.
 final class ForwardedService {
@@ -21,7 +22,7 @@ final class ForwardedService {
 
     /// @throws StoreException if the message is to be sent again, to the next owner or virtual server
     static byte[] serve(Jmap jmap, MailStore store, byte[] bytes) throws IOException {
-        PeerMessage message = PeerMessage.JSON.readValue(bytes, PeerMessage.class);
+        PeerMessage message = JsonMappers.COMPONENTS.readValue(bytes, PeerMessage.class);
         boolean forUser = !message.host().isEmpty();
         if (forUser && jmap.cluster().locate(message.host()) != JmapCluster.Location.HERE) {
             throw StoreException.moving();
@@ -44,7 +45,7 @@ final class ForwardedService {
             answer = refusal(e.kind(), e.getMessage());
         }
         caller.store().confirm(epoch);
-        return PeerMessage.JSON.writeValueAsBytes(answer);
+        return JsonMappers.COMPONENTS.writeValueAsBytes(answer);
     }
 
     private static ObjectNode refusal(Kind kind, String description) {
@@ -56,10 +57,10 @@ final class ForwardedService {
             case PeerMessage.Invoke call -> Request.answer(accounts, call);
             case PeerMessage.ReadBlob read -> chunk(accounts, read);
             case PeerMessage.ReadStates(String id) ->
-                PeerMessage.JSON.valueToTree(
+                JsonMappers.COMPONENTS.valueToTree(
                         accounts.local(id).map(accounts.jmap()::states).orElse(Map.of()));
             case PeerMessage.ReadFolders read ->
-                PeerMessage.JSON.valueToTree(MailboxFacts.serve(accounts, read.listed()));
+                JsonMappers.COMPONENTS.valueToTree(MailboxFacts.serve(accounts, read.listed()));
             case PeerMessage.Subscribe(String name, boolean subscribed) -> {
                 accounts.subscribe(name, subscribed);
                 yield JmapJson.object();

@@ -11,6 +11,7 @@ import org.posthouse.mail.Rights;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.sharing.Patience;
+import org.posthouse.wire.JsonMappers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,7 +45,7 @@ record Forwarder(JmapAccounts accounts) {
         long anyFolder = server + listed.keySet().iterator().next();
         JsonNode answer = send("", new PeerMessage.ReadFolders(listed), false, bytes -> accounts.cluster()
                 .sendToHolder(anyFolder, bytes));
-        return PeerMessage.JSON.convertValue(answer, new TypeReference<>() {});
+        return JsonMappers.COMPONENTS.convertValue(answer, new TypeReference<>() {});
     }
 
     /// On the caller's own virtual server.
@@ -66,7 +67,7 @@ record Forwarder(JmapAccounts accounts) {
         var message = new PeerMessage(host, caller.user(), client, caller.byCookie(), subscriptions(host), task);
         JsonNode answer;
         try {
-            answer = PeerMessage.JSON.readTree(transport.send(PeerMessage.JSON.writeValueAsBytes(message)));
+            answer = JsonMappers.COMPONENTS.readTree(transport.send(JsonMappers.COMPONENTS.writeValueAsBytes(message)));
         } catch (IOException e) {
             LOG.debug("Cannot reach the account of {}: {}", host, e.toString());
             throw new StoreException(

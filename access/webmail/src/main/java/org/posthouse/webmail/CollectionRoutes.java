@@ -2,7 +2,6 @@ package org.posthouse.webmail;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.time.InstantSource;
@@ -25,12 +24,11 @@ import org.posthouse.jmap.web.MailRouter;
 import org.posthouse.jmap.web.MailRoutes;
 import org.posthouse.jmap.web.MailVisit;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.wire.JsonMappers;
 
 /// A user's own calendars and address books as files. The page knows a calendar by the `name` in its path, and an
 /// address book by its JMAP `id`.
 public final class CollectionRoutes implements MailRoutes {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     /// Each import holds its file in memory.
     private final UserShares places = new UserShares(2, 4);
 
@@ -95,8 +93,8 @@ public final class CollectionRoutes implements MailRoutes {
         }
         visit.send(
                 report.isPresent()
-                        ? JSON.valueToTree(report.get())
-                        : JSON.createObjectNode().put("needsDates", true));
+                        ? JsonMappers.DATA.valueToTree(report.get())
+                        : JsonMappers.DATA.createObjectNode().put("needsDates", true));
     }
 
     private Optional<UploadedFile.Report> store(MailVisit visit, CollectionId into, byte[] file) {

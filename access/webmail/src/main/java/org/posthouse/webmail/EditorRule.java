@@ -2,10 +2,10 @@ package org.posthouse.webmail;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
 import java.util.Objects;
 import org.posthouse.http.Problem;
+import org.posthouse.wire.JsonMappers;
 
 /// A rule of the editor, as the page sends it and as [EditorScript] stores it. Invalid values throw a [Problem].
 ///
@@ -28,7 +28,6 @@ record EditorRule(
     static final int RULES_MAX = 500;
     static final int CONDITIONS_MAX = 50;
     static final int TEXT_CHARS_MAX = 1000;
-    static final ObjectMapper JSON = new ObjectMapper();
 
     /// @param header the name, for the field `header`
     /// @param value for the field `size`, in units of 1000 bytes
@@ -68,7 +67,7 @@ record EditorRule(
     static EditorRule of(JsonNode json) {
         require(json.isObject(), "a rule must be an object");
         try {
-            return JSON.treeToValue(json, EditorRule.class);
+            return JsonMappers.STRICT.treeToValue(json, EditorRule.class);
         } catch (JsonProcessingException e) {
             throw e.getCause() instanceof Problem problem
                     ? problem

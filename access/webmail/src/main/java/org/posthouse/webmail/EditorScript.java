@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.posthouse.http.Problem;
 import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.wire.JsonMappers;
 
 /// Writes the editor's rules as a Sieve script, and reads them back from JSON in its comments. A checksum in the
 /// first line shows whether anything else has edited it.
@@ -36,7 +37,7 @@ final class EditorScript {
         for (EditorRule rule : rules) {
             text.append("\n# rule:[").append(rule.name()).append("]\n");
             text.append(DATA)
-                    .append(EditorRule.JSON.valueToTree(rule).toString())
+                    .append(JsonMappers.STRICT.valueToTree(rule).toString())
                     .append('\n');
             text.append(block(rule.enabled() ? test(rule) : "false", actions(rule)));
         }
@@ -54,7 +55,7 @@ final class EditorScript {
             return Optional.empty();
         }
         try {
-            return Optional.of(EditorRule.listOf(EditorRule.JSON.readTree(lines.stream()
+            return Optional.of(EditorRule.listOf(JsonMappers.STRICT.readTree(lines.stream()
                     .filter(line -> line.startsWith(DATA))
                     .map(line -> line.substring(DATA.length()))
                     .collect(joining(",", "[", "]")))));

@@ -3,7 +3,6 @@ package org.posthouse.webmail;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Duration;
@@ -19,6 +18,7 @@ import org.posthouse.mail.Octets;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Annotation;
 import org.posthouse.mailstore.CommandId;
+import org.posthouse.wire.JsonMappers;
 
 /// The names of a user's labels, by keyword, since a keyword has neither case nor spaces nor accents. They are one
 /// metadata entry (RFC 5464), so they move and are backed up with the mail. A change is safe to repeat.
@@ -28,7 +28,6 @@ final class LabelRoutes implements MailRoutes {
     private static final int NAME_CHARS_MAX = 50;
     private static final int BODY_BYTES_MAX = 2000;
     private static final Duration DEADLINE = Duration.ofSeconds(30);
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /// An IMAP atom in lower case that is not one of the system's.
     private static final Pattern KEYWORD = Pattern.compile("(?!\\$)[!-~&&[^A-Z(){\\]%*\"\\\\]]{1,100}");
@@ -79,7 +78,7 @@ final class LabelRoutes implements MailRoutes {
         var epoch = visit.store().enter();
         List<Annotation> entries = visit.store().metadata().annotations(0, visit.user());
         visit.store().confirm(epoch);
-        ObjectNode labels = JSON.createObjectNode();
+        ObjectNode labels = JsonMappers.DATA.createObjectNode();
         entries.stream()
                 .filter(each -> each.entry().equals(ENTRY))
                 .flatMap(each -> parsed(each.value()).propertyStream())
@@ -91,9 +90,9 @@ final class LabelRoutes implements MailRoutes {
 
     private static JsonNode parsed(String octets) {
         try {
-            return JSON.readTree(Octets.bytes(octets));
+            return JsonMappers.DATA.readTree(Octets.bytes(octets));
         } catch (IOException _) {
-            return JSON.missingNode();
+            return JsonMappers.DATA.missingNode();
         }
     }
 }

@@ -28,6 +28,7 @@ import org.posthouse.jmap.web.MailRouter;
 import org.posthouse.jmap.web.MailRoutes;
 import org.posthouse.jmap.web.MailVisit;
 import org.posthouse.sieve.SieveLimits;
+import org.posthouse.wire.JsonMappers;
 
 /// The page's routes for rules and sender lists. A request states the wanted result, so it is safe to repeat.
 public record RuleRoutes(WebmailSignIn sessions, IntSupplier featureLevel, InstantSource clock) implements MailRoutes {
@@ -101,7 +102,7 @@ public record RuleRoutes(WebmailSignIn sessions, IntSupplier featureLevel, Insta
         ObjectNode answer = JmapJson.object()
                 .put("state", Long.toString(scripts.state()))
                 .put("active", own.isPresent() && own.get().script().active())
-                .set("rules", EditorRule.JSON.valueToTree(rules));
+                .set("rules", JsonMappers.STRICT.valueToTree(rules));
         ArrayNode others = answer.putArray("scripts");
         for (Script script : scripts.list()) {
             if (own.isEmpty() || !own.get().script().equals(script)) {
@@ -112,7 +113,7 @@ public record RuleRoutes(WebmailSignIn sessions, IntSupplier featureLevel, Insta
             }
         }
         return answer.set(
-                "error", EditorRule.JSON.valueToTree(scripts.lastError().orElse(null)));
+                "error", JsonMappers.STRICT.valueToTree(scripts.lastError().orElse(null)));
     }
 
     /// Stores the rules and activates them. Another script is never changed, and deactivated only by `takeOver`.

@@ -1,12 +1,12 @@
 package org.posthouse.webmail;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.posthouse.wire.JsonMappers;
 
 /// The scripts, the style sheet and the icons, as esbuild wrote them during the build (`access/webmail/bundle`).
 ///
@@ -14,7 +14,7 @@ import java.util.TreeMap;
 /// @param importedByMain the files that `main.js` needs before it can run
 record WebmailAssets(SortedMap<String, byte[]> files, List<String> importedByMain) {
     static WebmailAssets read() throws IOException {
-        JsonNode outputs = new ObjectMapper().readTree(bytes("meta.json")).get("outputs");
+        JsonNode outputs = JsonMappers.DATA.readTree(bytes("meta.json")).get("outputs");
         SortedMap<String, byte[]> files = new TreeMap<>();
         for (var output : outputs.properties()) {
             files.put(output.getKey(), bytes(output.getKey()));

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.helidon.http.HeaderNames;
 import io.helidon.webserver.http.HttpRules;
@@ -33,6 +32,7 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.GZIPOutputStream;
 import org.posthouse.http.Problem;
+import org.posthouse.wire.JsonMappers;
 
 /// Serves the webmail's page at `/mail/`, and its [WebmailAssets] below `/mail/assets/VERSION/`. The page holds the
 /// words of one language and names all that the first screen needs: the style sheet, the scripts and the inbox
@@ -164,15 +164,14 @@ public final class WebmailPages implements HttpService {
     }
 
     private static Map<String, Content> pages(String template) throws IOException {
-        ObjectMapper json = new ObjectMapper();
         Map<String, JsonNode> languages = new TreeMap<>();
         for (String file : names()) {
             var name = LANGUAGE.matcher(file);
             if (name.matches()) {
-                languages.put(name.group(1), json.readTree(text(file)));
+                languages.put(name.group(1), JsonMappers.DATA.readTree(text(file)));
             }
         }
-        ObjectNode data = json.createObjectNode();
+        ObjectNode data = JsonMappers.DATA.createObjectNode();
         languages.forEach((code, words) -> data.withObjectProperty("languages").set(code, words.get("languageName")));
         Map<String, Content> pages = new HashMap<>();
         for (var language : languages.entrySet()) {

@@ -16,6 +16,7 @@ import org.posthouse.sieve.Sieve;
 import org.posthouse.sieve.SieveAction;
 import org.posthouse.sieve.SieveHost;
 import org.posthouse.sieve.SieveMessage;
+import org.posthouse.wire.JsonMappers;
 
 /// Runs what the editor writes. JSON is written with `'` for `"`.
 class EditorScriptTest {
@@ -116,7 +117,7 @@ class EditorScriptTest {
     }
 
     private static List<EditorRule> rules(String json) throws IOException {
-        return EditorRule.listOf(EditorRule.JSON.readTree("[" + json.replace('\'', '"') + "]"));
+        return EditorRule.listOf(JsonMappers.STRICT.readTree("[" + json.replace('\'', '"') + "]"));
     }
 
     private static List<String> run(byte[] script, String junk) throws IOException {

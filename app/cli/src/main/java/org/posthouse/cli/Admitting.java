@@ -1,7 +1,6 @@
 package org.posthouse.cli;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -30,13 +29,13 @@ import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.cluster.Companions;
 import org.posthouse.services.machine.Machine;
 import org.posthouse.services.machine.OutsideServer;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.Pem;
 import picocli.CommandLine.Option;
 
 /// Lets one machine join, from where the cluster's authority is kept: the options, and what the newcomer is asked and
 /// told.
 final class Admitting {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int PORT = 2802;
     private static final int PORTS_MORE = 7;
 
@@ -105,11 +104,11 @@ final class Admitting {
     }
 
     static byte[] bytes(Object content) throws IOException {
-        return JSON.writeValueAsBytes(content);
+        return JsonMappers.STRICT.writeValueAsBytes(content);
     }
 
     static <T> T read(byte[] bytes, Class<T> type) throws IOException {
-        return JSON.readValue(bytes, type);
+        return JsonMappers.STRICT.readValue(bytes, type);
     }
 
     /// Admits a node.
@@ -234,7 +233,6 @@ final class Admitting {
     private void admit(
             Machine machine, String peer, String command, Consumer<String> tell, Precondition precondition, Terms terms)
             throws IOException {
-
         if (Files.notExists(machine.authority())) {
             throw new IOException(
                     "admitting a machine needs the cluster's certificate authority; " + machine.authority()

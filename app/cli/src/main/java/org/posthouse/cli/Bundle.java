@@ -28,6 +28,7 @@ import org.posthouse.support.Redaction;
 import org.posthouse.support.Replay;
 import org.posthouse.support.Report;
 import org.posthouse.support.ReportPage;
+import org.posthouse.wire.JsonMappers;
 
 /// What is collected for a case, as a zip file: `image.json`, `status.json`, `events.txt`, `validation.json` and
 /// `.html`, and of each node `nodes/NAME/log/` and `nodes/NAME/inputs/`. Passwords, keys and mail content are not in
@@ -97,7 +98,7 @@ final class Bundle {
     }
 
     private void validation(ZipOutputStream zip, Report report) throws IOException {
-        put(zip, VALIDATION, Reports.JSON.writeValueAsBytes(report));
+        put(zip, VALIDATION, JsonMappers.INDENTED.writeValueAsBytes(report));
         put(zip, "validation.html", utf8(ReportPage.of(report, Reports.shown(report.at()))));
         parts.add("a validation");
     }
@@ -174,7 +175,7 @@ final class Bundle {
                 throw new IOException(file + " contains no validation report");
             }
             try (InputStream in = zip.getInputStream(entry)) {
-                return Reports.JSON.readValue(in, Report.class);
+                return JsonMappers.INDENTED.readValue(in, Report.class);
             }
         }
     }

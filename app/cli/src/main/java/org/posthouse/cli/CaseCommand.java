@@ -17,6 +17,7 @@ import org.posthouse.support.Report;
 import org.posthouse.support.SupportCase;
 import org.posthouse.support.SupportCase.Entry;
 import org.posthouse.support.SupportCase.Step;
+import org.posthouse.wire.JsonMappers;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -102,7 +103,7 @@ final class CaseCommand extends OperatorCommand {
         }
         SupportCase of = cases.read(number.get());
         if (json.wanted()) {
-            return say(Reports.JSON.writeValueAsString(of));
+            return say(JsonMappers.INDENTED.writeValueAsString(of));
         }
         StringBuilder text = new StringBuilder("Case " + of.number() + ": " + of.title() + "\n");
         text.append(of.cluster() + ", opened " + Reports.shown(of.openedAt()) + ", " + state(of) + "\n");

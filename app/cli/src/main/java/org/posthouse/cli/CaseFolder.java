@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.posthouse.services.text.Reports;
 import org.posthouse.support.SupportCase;
 import org.posthouse.wire.AtomicFiles;
+import org.posthouse.wire.JsonMappers;
 
 /// The cases of a folder, each in `operator/cases/NUMBER/`: `case.json`, `bundle.zip`, and `attached/`.
 final class CaseFolder {
@@ -51,12 +51,12 @@ final class CaseFolder {
             throw new IOException("there is no case " + number + " in " + folder + ", but "
                     + (numbers().isEmpty() ? "none" : numbers().toString()));
         }
-        return Reports.JSON.readValue(file.toFile(), SupportCase.class);
+        return JsonMappers.INDENTED.readValue(file.toFile(), SupportCase.class);
     }
 
     void write(SupportCase of) throws IOException {
         Path own = Files.createDirectories(of(of.number()));
-        AtomicFiles.write(own.resolve(FILE), Reports.JSON.writeValueAsBytes(of));
+        AtomicFiles.write(own.resolve(FILE), JsonMappers.INDENTED.writeValueAsBytes(of));
     }
 
     Path of(int number) {

@@ -1,6 +1,5 @@
 package org.posthouse.cli;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.client.TransferClient;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.LogText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -55,7 +55,7 @@ final class ImportSieveCommand extends LocalCommand implements Callable<Integer>
         }
         PrintWriter out = commandLine().getOut();
         if (json.wanted()) {
-            out.println(new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsString(report));
+            out.println(JsonMappers.INDENTED.writeValueAsString(report));
         } else {
             report.problems().forEach(problem -> out.println(LogText.escaped(problem)));
             out.println(LogText.escaped((dryRun ? "Would import: " : "Imported: ")

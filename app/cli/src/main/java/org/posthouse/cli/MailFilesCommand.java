@@ -1,6 +1,5 @@
 package org.posthouse.cli;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
@@ -17,6 +16,7 @@ import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.TransferClient;
 import org.posthouse.operations.store.QuarantineText;
 import org.posthouse.services.text.TextTable;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.LogText;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -86,7 +86,7 @@ abstract class MailFilesCommand extends LocalCommand implements Callable<Integer
         }
         PrintWriter out = commandLine().getOut();
         if (json.wanted()) {
-            out.println(new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsString(report));
+            out.println(JsonMappers.INDENTED.writeValueAsString(report));
         } else {
             TextTable table = new TextTable("FOLDER", "MESSAGES");
             report.folders()

@@ -17,7 +17,7 @@ import org.posthouse.operations.Op;
 import org.posthouse.operations.Topic;
 import org.posthouse.operations.catalog.OperationCatalog;
 import org.posthouse.operations.client.Failures.UsageException;
-import org.posthouse.services.text.Reports;
+import org.posthouse.wire.JsonMappers;
 import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.ArgSpec;
@@ -163,7 +163,7 @@ final class OperationCommand implements Callable<Integer> {
                 dir, asJson, asJson ? _ -> {} : out, printer(spec.commandLine().getErr()))) {
             Declaration.Finished finished = operation.run(given, call);
             if (asJson) {
-                out.accept(Reports.JSON.writeValueAsString(finished.json()));
+                out.accept(JsonMappers.INDENTED.writeValueAsString(finished.json()));
             }
             return finished.exitStatus();
         } catch (UsageException e) {

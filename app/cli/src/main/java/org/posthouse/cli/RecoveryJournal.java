@@ -1,6 +1,5 @@
 package org.posthouse.cli;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +9,7 @@ import java.util.UUID;
 import org.posthouse.replication.Durable;
 import org.posthouse.services.machine.NodeSetup;
 import org.posthouse.wire.AtomicFiles;
+import org.posthouse.wire.JsonMappers;
 
 /// `recovery.json` in a node's folder: there from when a recovery begins to put things in place until it has come to
 /// its end. With it the node does not start; the recovery is finished first.
@@ -22,12 +22,11 @@ import org.posthouse.wire.AtomicFiles;
 record RecoveryJournal(
         UUID from, UUID to, String node, List<String> groups, List<String> lost, List<String> lostNodes) {
     static final String FILE = "recovery.json";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     static Optional<RecoveryJournal> find(Path nodeFolder) throws IOException {
         Path file = nodeFolder.resolve(FILE);
         return Files.exists(file)
-                ? Optional.of(JSON.readValue(file.toFile(), RecoveryJournal.class))
+                ? Optional.of(JsonMappers.STRICT.readValue(file.toFile(), RecoveryJournal.class))
                 : Optional.empty();
     }
 
@@ -42,7 +41,7 @@ record RecoveryJournal(
 
     /// Durable on return.
     void write(Path nodeFolder) throws IOException {
-        AtomicFiles.write(nodeFolder.resolve(FILE), JSON.writeValueAsBytes(this));
+        AtomicFiles.write(nodeFolder.resolve(FILE), JsonMappers.STRICT.writeValueAsBytes(this));
     }
 
     static void delete(Path nodeFolder) throws IOException {

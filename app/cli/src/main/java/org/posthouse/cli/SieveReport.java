@@ -1,23 +1,21 @@
 package org.posthouse.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
 import org.posthouse.sieve.SieveAction;
 import org.posthouse.sieve.SieveResult;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.LogText;
 
 /// What `posthouse sieve test` prints.
 ///
 /// @param error null for none
 record SieveReport(List<SieveAction> actions, SieveResult.Failure error) {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     String json() {
-        ObjectNode report = JSON.createObjectNode();
+        ObjectNode report = JsonMappers.DATA.createObjectNode();
         ArrayNode list = report.putArray("actions");
         for (SieveAction action : actions) {
             list.addObject()
@@ -89,6 +87,6 @@ record SieveReport(List<SieveAction> actions, SieveResult.Failure error) {
     }
 
     private static ObjectNode tree(Object value) {
-        return JSON.valueToTree(value);
+        return JsonMappers.DATA.valueToTree(value);
     }
 }

@@ -3,17 +3,16 @@ package org.posthouse.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Base64;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.ServerTrust;
 
 /// Writes, sends and reads mail by JMAP through a front end of the rehearsal. JSON is written with `'` for `"`.
 final class WebProbe {
-    private final ObjectMapper json = new ObjectMapper();
     private final int port;
     private final String user;
     private final String password;
@@ -76,7 +75,7 @@ final class WebProbe {
             if (!response.startsWith("HTTP/1.1 200")) {
                 throw new IOException(line + " failed: " + response);
             }
-            return json.readTree(response.substring(response.indexOf("\r\n\r\n")));
+            return JsonMappers.DATA.readTree(response.substring(response.indexOf("\r\n\r\n")));
         }
     }
 }

@@ -40,7 +40,6 @@ import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.DomainScope;
 import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.SampleCluster;
-import org.posthouse.services.text.Reports;
 import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.RsaKey;
@@ -48,6 +47,7 @@ import org.posthouse.testkit.ScramClient;
 import org.posthouse.testkit.SmtpClient;
 import org.posthouse.testkit.Wait;
 import org.posthouse.wire.HttpConnection;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.ServerTrust;
 
 /// Roles, people's own page and the audit log through a front end, with a node in this process. One held message is
@@ -320,7 +320,7 @@ class AdministratorsTest {
                 404,
                 "/my/quarantine/release",
                 "id="
-                        + Reports.JSON
+                        + JsonMappers.INDENTED
                                 .readTree(type("quarantine list --json"))
                                 .at("/0/id")
                                 .asText());
@@ -399,16 +399,16 @@ class AdministratorsTest {
 
     private static String task(Client client, String operation, String body) throws IOException {
         String path = "/api/tasks/"
-                + Reports.JSON
+                + JsonMappers.INDENTED
                         .readTree(client.post(202, "/api/" + operation, body))
                         .path("id")
                         .asText();
-        Wait.until(operation, () -> !Reports.JSON
+        Wait.until(operation, () -> !JsonMappers.INDENTED
                 .readTree(client.get(200, path))
                 .path("state")
                 .asText()
                 .equals("running"));
-        return Reports.JSON.readTree(client.get(200, path)).toString().replace('"', '\'');
+        return JsonMappers.INDENTED.readTree(client.get(200, path)).toString().replace('"', '\'');
     }
 
     @Test
@@ -439,7 +439,7 @@ class AdministratorsTest {
         type("alias remove " + before);
         type("user remove " + kim);
         assertThat(type("mail search --all-users --text plans")).contains("Held/INBOX", "3 messages");
-        String id = Reports.JSON
+        String id = JsonMappers.INDENTED
                 .readTree(type("mail search " + kim + " --json"))
                 .at("/messages/0/id")
                 .asText();
@@ -450,7 +450,7 @@ class AdministratorsTest {
         assertThat(type("export " + kim + " --to " + folder.resolve("rest"))).contains("0 messages", "--held");
         assertThat(type("hold list")).contains("(removed)", "1 message");
         type("user add " + kim + " --password " + PASSWORD);
-        String stored = Reports.JSON
+        String stored = JsonMappers.INDENTED
                 .readTree(type("mail search --all-users --text plans --folder Held --json"))
                 .at("/messages/0/user")
                 .asText();

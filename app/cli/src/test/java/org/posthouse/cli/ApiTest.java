@@ -37,11 +37,11 @@ import org.posthouse.operations.catalog.OperationCatalog;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.SampleCluster;
-import org.posthouse.services.text.Reports;
 import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.Installed;
 import org.posthouse.testkit.Wait;
 import org.posthouse.wire.HttpConnection;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.ServerTrust;
 
 /// The HTTP API through a front end, with a node in this process. JSON is written with `'` for `"`.
@@ -129,7 +129,7 @@ class ApiTest {
                 token.isEmpty() ? Map.of() : Map.of("Authorization", "Bearer " + token),
                 body.replace('\'', '"').getBytes(UTF_8));
         if (response.status() == 200 && path.startsWith("/api/")) {
-            SchemaCheck.ofResponse(path, Reports.JSON.readTree(response.body()));
+            SchemaCheck.ofResponse(path, JsonMappers.INDENTED.readTree(response.body()));
         }
         return response;
     }
@@ -139,7 +139,7 @@ class ApiTest {
         assertThat(response.status()).as("%s: %s", path, response.body()).isEqualTo(status);
         assertThat(response.headers().get("Content-Type"))
                 .containsExactly(status < 400 ? "application/json" : "application/problem+json");
-        return Reports.JSON.readTree(response.body());
+        return JsonMappers.INDENTED.readTree(response.body());
     }
 
     private JsonNode get(int status, String operation) throws IOException {
@@ -177,7 +177,8 @@ class ApiTest {
         post(200, "user/quota", "{'address': 'ann', 'size': '3 GB'}");
         assertThat(get(200, "user/list"))
                 .isNotEmpty()
-                .isEqualTo(Reports.JSON.readTree(typed("user list --json").done()));
+                .isEqualTo(
+                        JsonMappers.INDENTED.readTree(typed("user list --json").done()));
         assertThat(typed("user disable nobody").refusal())
                 .isEqualTo("posthouse: "
                         + post(409, "user/disable", "{'address': 'nobody'}")

@@ -24,8 +24,8 @@ import org.posthouse.operations.Declaration;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.flow.ConnectorOperations;
 import org.posthouse.services.machine.StandardServer;
-import org.posthouse.services.text.Reports;
 import org.posthouse.transport.HostNames;
+import org.posthouse.wire.JsonMappers;
 import picocli.CommandLine;
 
 /// From what an operator types to what the cluster says to it.
@@ -102,7 +102,7 @@ class ConnectorCommandTest {
         add("old --host email-smtp.eu-west-1.amazonaws.com --tls UNVERIFIED");
         add("new --domain far.example --dkim ONE");
         Connector old = image.mailFlow().connectors().get("old");
-        assertThat(Reports.JSON.writeValueAsString(old)).doesNotContain("oauth", "limits", "level");
+        assertThat(JsonMappers.INDENTED.writeValueAsString(old)).doesNotContain("oauth", "limits", "level");
         assertThat(new MailFlowEvent.ConnectorPut(old).level()).isEqualTo(MailFlow.LEVEL);
         assertThat(new MailFlowEvent.ConnectorPut(image.mailFlow().connectors().get("new")).level())
                 .isEqualTo(ClusterImage.NEIGHBOURS_LEVEL);

@@ -39,8 +39,8 @@ import org.posthouse.operations.Waiting;
 import org.posthouse.operations.catalog.OperationCatalog;
 import org.posthouse.operations.client.Failures.UsageException;
 import org.posthouse.services.machine.Machine;
-import org.posthouse.services.text.Reports;
 import org.posthouse.services.text.Since;
+import org.posthouse.wire.JsonMappers;
 import picocli.CommandLine;
 
 /// A made-up operation through both adapters.
@@ -97,7 +97,7 @@ class OperationAdaptersTest {
     record UnmarkedSecret(@Arg("--api-key X") String key) {}
 
     private static JsonNode json(String text) throws IOException {
-        return Reports.JSON.readTree(text.replace('\'', '"'));
+        return JsonMappers.INDENTED.readTree(text.replace('\'', '"'));
     }
 
     private JsonNode api(String arguments) throws IOException {

@@ -34,7 +34,6 @@ import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.SampleCluster;
-import org.posthouse.services.text.Reports;
 import org.posthouse.testkit.DavClient;
 import org.posthouse.testkit.DavTexts;
 import org.posthouse.testkit.FreePorts;
@@ -43,6 +42,7 @@ import org.posthouse.testkit.SmtpClient;
 import org.posthouse.testkit.Wait;
 import org.posthouse.transport.node.OutgoingWay;
 import org.posthouse.wire.HttpConnection;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.LogText;
 import org.posthouse.wire.ServerTrust;
 import picocli.CommandLine;
@@ -207,7 +207,7 @@ class OutgoingMailTest {
                 ServerTrust.unchecked().getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout((int) Wait.PATIENCE.toMillis());
             URI uri = URI.create("https://127.0.0.1/jmap/" + path);
-            return Reports.JSON.readTree(new HttpConnection(socket, 1 << 20)
+            return JsonMappers.INDENTED.readTree(new HttpConnection(socket, 1 << 20)
                     .send(method, uri, headers, body.replace('\'', '"').getBytes(UTF_8))
                     .body());
         }

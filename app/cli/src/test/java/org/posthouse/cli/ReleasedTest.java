@@ -51,11 +51,11 @@ import org.posthouse.services.machine.FrontEndSetup;
 import org.posthouse.services.machine.NodeSetup;
 import org.posthouse.services.machine.SampleCluster;
 import org.posthouse.services.machine.Subprocess;
-import org.posthouse.services.text.Reports;
 import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.Wait;
 import org.posthouse.wire.HttpConnection;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.ServerTrust;
 import org.tukaani.xz.XZInputStream;
 import picocli.CommandLine;
@@ -108,7 +108,7 @@ class ReleasedTest {
                                     ? folder.dir().toString()
                                     : word.replace("RELEASED", RELEASED.toString())));
             Set<String> fields = new TreeSet<>();
-            addFields("", Reports.JSON.readTree(typed.out()), fields);
+            addFields("", JsonMappers.INDENTED.readTree(typed.out()), fields);
             assertThat(fields).as(parts[0] + typed.err()).contains(parts[1].split(" "));
         }
     }
@@ -167,7 +167,7 @@ class ReleasedTest {
 
         Typed.on(POSTHOUSE, folder.dir(), "backup setup --to " + backupAndKey()).done();
         Typed.on(POSTHOUSE, folder.dir(), "backup run").done();
-        JsonNode points = Reports.JSON
+        JsonNode points = JsonMappers.INDENTED
                 .readTree(
                         Typed.on(POSTHOUSE, folder.dir(), "backup list --json").done())
                 .get("points");
@@ -251,7 +251,7 @@ class ReleasedTest {
         assertMail(commit);
         assertJmap(commit);
         Typed.on(POSTHOUSE, folder.dir(), "backup setup --to " + backupAndKey()).done();
-        JsonNode run = Reports.JSON.readTree(
+        JsonNode run = JsonMappers.INDENTED.readTree(
                 Typed.on(POSTHOUSE, folder.dir(), "backup run --json").done());
         assertThat(run.at("/notes/0").asText()).startsWith("Resumed");
         assertThat(mailPackSize(run.get("point")))
@@ -355,12 +355,12 @@ class ReleasedTest {
         assertMail(commit);
         assertJmap(commit);
         assertShown(folder, "alert list --json | teams");
-        JsonNode request = Reports.JSON
+        JsonNode request = JsonMappers.INDENTED
                 .readTree(RELEASED.resolve(commit + ".jmap").toFile())
                 .at("/1/request");
         String submissions = request.toString().replace("Identity/get", "EmailSubmission/get");
         // Once its day has come, it is sent.
-        assertThat(jmap(Reports.JSON.readTree(submissions)).findValuesAsText("undoStatus"))
+        assertThat(jmap(JsonMappers.INDENTED.readTree(submissions)).findValuesAsText("undoStatus"))
                 .singleElement()
                 .isIn("pending", "final");
     }
@@ -427,7 +427,7 @@ class ReleasedTest {
         new PortWatch(frontEnd.settings().tls(), frontEnd.settings().balancers(), InstantSource.system())
                 .report(List.of(new MailPort("f1", "imap", imap)), frontEnd.nodes());
         for (var answer :
-                Reports.JSON.readTree(top.resolve("api.json").toFile()).properties()) {
+                JsonMappers.INDENTED.readTree(top.resolve("api.json").toFile()).properties()) {
             Set<String> missing = new TreeSet<>();
             addFields("", answer.getValue(), missing);
             Wait.until(
@@ -444,7 +444,7 @@ class ReleasedTest {
 
     private void assertJmap(String commit) throws IOException {
         for (JsonNode call :
-                Reports.JSON.readTree(RELEASED.resolve(commit + ".jmap").toFile())) {
+                JsonMappers.INDENTED.readTree(RELEASED.resolve(commit + ".jmap").toFile())) {
             assertThat(jmap(call.get("request")).at("/methodResponses/0/1/list"))
                     .isNotEmpty()
                     .containsExactlyInAnyOrderElementsOf(call.get("list"));
@@ -517,7 +517,7 @@ class ReleasedTest {
     /// @param pointer the part of each mailbox to compare
     private void assertMail(String commit, String pointer) throws Exception {
         JsonNode users =
-                Reports.JSON.readTree(RELEASED.resolve(commit + ".json").toFile());
+                JsonMappers.INDENTED.readTree(RELEASED.resolve(commit + ".json").toFile());
         for (var user : users.properties()) {
             try (ImapClient client = ImapClient.login(imap, user.getKey(), "secret", Wait.PATIENCE)) {
                 for (var box : user.getValue().get("boxes").properties()) {
@@ -534,7 +534,7 @@ class ReleasedTest {
 
     private JsonNode jmap(JsonNode request) throws IOException {
         String login = Base64.getEncoder().encodeToString("user1@example.org:secret".getBytes(UTF_8));
-        return request("POST", "/jmap/api", "Basic " + login, Reports.JSON.writeValueAsBytes(request));
+        return request("POST", "/jmap/api", "Basic " + login, JsonMappers.INDENTED.writeValueAsBytes(request));
     }
 
     private JsonNode request(String method, String path, String authorization, byte[] body) throws IOException {
@@ -542,14 +542,14 @@ class ReleasedTest {
         try (Socket socket =
                 ServerTrust.unchecked().getSocketFactory().createSocket(https.getAddress(), https.getPort())) {
             socket.setSoTimeout((int) Wait.PATIENCE.toMillis());
-            return Reports.JSON.readTree(new HttpConnection(socket, 1 << 20)
+            return JsonMappers.INDENTED.readTree(new HttpConnection(socket, 1 << 20)
                     .send(method, URI.create("https://127.0.0.1" + path), headers, body)
                     .body());
         }
     }
 
     private static JsonNode mailbox(ImapClient client, String name) throws IOException, NoSuchAlgorithmException {
-        ObjectNode box = Reports.JSON.createObjectNode();
+        ObjectNode box = JsonMappers.INDENTED.createObjectNode();
         box.put(
                 "uidvalidity",
                 part("UIDVALIDITY (\\d+)", client.command("EXAMINE " + name).toString()));

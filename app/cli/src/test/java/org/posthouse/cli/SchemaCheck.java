@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.posthouse.operations.catalog.OperationCatalog;
-import org.posthouse.services.text.Reports;
+import org.posthouse.wire.JsonMappers;
 import picocli.CommandLine.ParseResult;
 
 /// Checks results against their schemas. Unlike a general validator, it also rejects undeclared fields.
@@ -30,7 +30,7 @@ final class SchemaCheck {
                 && parsed.originalArgs().contains("--json")
                 && out.matches("(?s)[\\[{].*")) {
             try {
-                check(Main.nameOf(parsed), Reports.JSON.readTree(out));
+                check(Main.nameOf(parsed), JsonMappers.INDENTED.readTree(out));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

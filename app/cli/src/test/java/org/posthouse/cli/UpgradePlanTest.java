@@ -17,7 +17,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.ReleaseNames;
 import org.posthouse.services.UpgradeService.Answer;
 import org.posthouse.services.machine.Build;
-import org.posthouse.services.text.Reports;
+import org.posthouse.wire.JsonMappers;
 
 class UpgradePlanTest {
     private static final Build OLD = new Build("1+a", 10);
@@ -86,7 +86,7 @@ class UpgradePlanTest {
                 {"nodes": [{"name": "n1", "state": "up"}, {"name": "n2", "state": "%s", "duty": "%s"}],
                  "virtualServers": [{"name": "vs1", "state": "%s", "survivesOwnerLoss": %s}]}
                 """.formatted(state, duty, server, safe);
-        assertThat(Restarts.needed(Reports.JSON.readTree(status), "n1").orElse("go"))
+        assertThat(Restarts.needed(JsonMappers.INDENTED.readTree(status), "n1").orElse("go"))
                 .startsWith(why);
     }
 }

@@ -23,6 +23,7 @@ import org.posthouse.support.ClusterFacts;
 import org.posthouse.support.NodeFacts;
 import org.posthouse.support.Report;
 import org.posthouse.support.Rule;
+import org.posthouse.wire.JsonMappers;
 import picocli.CommandLine;
 
 class ValidateCommandTest {
@@ -52,7 +53,7 @@ class ValidateCommandTest {
         assertThat(said.toString()).contains("acme is unsupported, by front-end-on-node");
         assertThat(Files.readString(page)).startsWith("<!doctype html>").contains("Pacemaker decides");
         assertThat(posthouse("validate", "--inventory", file, "--json")).isEqualTo(3);
-        JsonNode json = Reports.JSON.readTree(said.toString());
+        JsonNode json = JsonMappers.INDENTED.readTree(said.toString());
         assertThat(json.path("level").asText()).isEqualTo("unsupported");
         assertThat(json.path("verdicts").size()).isGreaterThan(30);
         assertThat(posthouse(
@@ -83,7 +84,7 @@ class ValidateCommandTest {
     void aPlanIsProposedAndCanBeValidated() throws IOException {
         String from = EXAMPLES.resolve("exchange-2003.yaml").toString();
         assertThat(posthouse("plan", "--from", from, "--json")).isZero();
-        assertThat(Reports.JSON.readTree(said.toString()).fieldNames())
+        assertThat(JsonMappers.INDENTED.readTree(said.toString()).fieldNames())
                 .toIterable()
                 .containsExactly("planned", "why", "bytes", "steps");
         assertThat(posthouse("plan", "--from", from)).isZero();
@@ -127,7 +128,7 @@ class ValidateCommandTest {
                 .isZero();
         assertThat(posthouse("validate", "--json", "--dir", folder.toString(), "--compare", first, first))
                 .isZero();
-        assertThat(Reports.JSON.readTree(said.toString()).fieldNames())
+        assertThat(JsonMappers.INDENTED.readTree(said.toString()).fieldNames())
                 .toIterable()
                 .containsExactly("before", "after", "added", "gone");
         assertThat(posthouse("validate", "--history", "--dir", folder.toString()))

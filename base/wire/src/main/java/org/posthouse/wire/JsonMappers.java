@@ -1,6 +1,7 @@
 package org.posthouse.wire;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
@@ -19,6 +20,13 @@ public final class JsonMappers {
 
     /// The mapper for input that must be understood in full. It rejects unknown fields.
     public static final JsonMapper STRICT = builder().build();
+
+    /// The mapper for records that have `is...()` methods, which [#DATA] would write as fields. It ignores unknown
+    /// fields.
+    public static final JsonMapper COMPONENTS = builder()
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
+            .build();
 
     private JsonMappers() {}
 

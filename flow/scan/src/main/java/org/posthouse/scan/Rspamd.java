@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ProtocolException;
@@ -12,6 +11,7 @@ import java.net.SocketException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.LogText;
 
 /// Rspamd's normal worker, by `/checkv2`.
@@ -19,7 +19,6 @@ record Rspamd(String address, Purpose purpose) implements Engine {
     private static final int ANSWER_BYTES_MAX = 1 << 20;
     private static final int RECIPIENTS_MAX = 100;
     private static final Duration HANG_UP_WITHIN = Duration.ofSeconds(2);
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     @Override
     public ScanReport scan(Body body, Origin origin, Deadline deadline) throws IOException {
@@ -45,7 +44,7 @@ record Rspamd(String address, Purpose purpose) implements Engine {
             throw new IOException(sent ? head.line() : "the engine did not read the whole message");
         }
         try {
-            return report(JSON.readTree(responses.rest().readNBytes(ANSWER_BYTES_MAX)));
+            return report(JsonMappers.DATA.readTree(responses.rest().readNBytes(ANSWER_BYTES_MAX)));
         } catch (JacksonException e) {
             throw new ProtocolException("not JSON: " + e.getOriginalMessage());
         }

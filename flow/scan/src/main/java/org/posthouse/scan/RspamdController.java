@@ -3,18 +3,17 @@ package org.posthouse.scan;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import org.posthouse.wire.JsonMappers;
 
 /// Rspamd's controller worker. It needs no password on a Unix socket, or from an address in its `secure_ip`.
 public record RspamdController(String address) implements Learner {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int ANSWER_BYTES_MAX = 4 << 20;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /// Empty for other engines, with `controller=off`, and if it is not set for a scanner on an unusual port.
     ///
@@ -84,7 +83,7 @@ public record RspamdController(String address) implements Learner {
             if (head.status() != 200) {
                 throw failure(head);
             }
-            return JSON.readTree(responses.rest().readNBytes(ANSWER_BYTES_MAX));
+            return JsonMappers.DATA.readTree(responses.rest().readNBytes(ANSWER_BYTES_MAX));
         }
     }
 

@@ -1,6 +1,5 @@
 package org.posthouse.admin;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -11,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.admin.Operation.Parameter;
 import org.posthouse.http.ProblemType;
+import org.posthouse.wire.JsonMappers;
 
 /// Describes the API in OpenAPI 3.0: the fixed routes of `openapi.json`, and a path for each operation.
 final class OpenApi {
@@ -18,7 +18,7 @@ final class OpenApi {
 
     static ObjectNode of(List<Operation> operations, String version) throws IOException {
         try (InputStream fixed = OpenApi.class.getResourceAsStream("openapi.json")) {
-            ObjectNode document = new ObjectMapper().readValue(fixed, ObjectNode.class);
+            ObjectNode document = JsonMappers.DATA.readValue(fixed, ObjectNode.class);
             document.withObjectProperty("info").put("version", version);
             ObjectNode paths = document.withObjectProperty("paths");
             operations.forEach(each -> describe(

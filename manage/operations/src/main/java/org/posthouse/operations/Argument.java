@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.posthouse.admin.Operation;
-import org.posthouse.services.text.Reports;
+import org.posthouse.wire.JsonMappers;
 
 /// A component of a request with its [Arg].
 public record Argument(RecordComponent component, Arg declared) {
@@ -118,7 +118,7 @@ public record Argument(RecordComponent component, Arg declared) {
             }
             throw new IllegalArgumentException("expected one of " + String.join(", ", choices()));
         }
-        return type() == Path.class ? Path.of(text) : Reports.JSON.convertValue(text, type());
+        return type() == Path.class ? Path.of(text) : JsonMappers.INDENTED.convertValue(text, type());
     }
 
     /// The component's value for the values that were given.

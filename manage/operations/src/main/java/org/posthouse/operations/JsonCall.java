@@ -20,7 +20,7 @@ import org.posthouse.http.ProblemType;
 import org.posthouse.operations.client.Failures;
 import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.Installation;
-import org.posthouse.services.text.Reports;
+import org.posthouse.wire.JsonMappers;
 
 /// One call with arguments and result in JSON. Uploads and downloads lie in a folder of their own while it runs.
 public final class JsonCall {
@@ -115,7 +115,7 @@ public final class JsonCall {
             throw Failures.of(
                     ProblemType.LIMIT_EXCEEDED, "the output is too large: ask for less, or use the command line");
         }
-        JsonNode result = Files.exists(files) ? Reports.JSON.readTree(plain(json)) : finished.json();
+        JsonNode result = Files.exists(files) ? JsonMappers.INDENTED.readTree(plain(json)) : finished.json();
         if (finished.exitStatus() != 0 && (text || !operation.is(Op.Trait.REPORT))) {
             String detail = (String.join("\n", notes) + "\n"
                             + (text ? result.path("message").asText() : ""))
@@ -131,7 +131,7 @@ public final class JsonCall {
 
     /// The result alone, or as `result` beside the files that were written.
     private JsonNode withDownloads(JsonNode result) throws IOException {
-        ObjectNode all = Reports.JSON.createObjectNode();
+        ObjectNode all = JsonMappers.INDENTED.createObjectNode();
         for (String name : operation.marked(Arg.Mark.DOWNLOAD)) {
             Path file = files.resolve(name);
             if (Files.exists(file)) {

@@ -10,7 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.posthouse.services.text.Reports;
+import org.posthouse.wire.JsonMappers;
 
 /// Derives an OpenAPI 3.0 schema from the properties that Jackson writes.
 final class ResultSchema {
@@ -19,8 +19,9 @@ final class ResultSchema {
     private ResultSchema() {}
 
     static ObjectNode of(Declaration operation) {
-        JavaType result = Reports.JSON.constructType(operation.type()).findTypeParameters(OperationRequest.class)[0];
-        ObjectNode done = new ResultSchema().schema(Reports.JSON.constructType(Done.class));
+        JavaType result =
+                JsonMappers.INDENTED.constructType(operation.type()).findTypeParameters(OperationRequest.class)[0];
+        ObjectNode done = new ResultSchema().schema(JsonMappers.INDENTED.constructType(Done.class));
         ObjectNode schema = new ResultSchema().schema(result);
         if (operation.is(Op.Trait.TEXT)) {
             merge(done, schema);
@@ -61,7 +62,7 @@ final class ResultSchema {
                     : typed("array").set("items", schema(type.getContentType()));
         }
         if (type.isEnumType()) {
-            return typed("string").set("enum", Reports.JSON.valueToTree(raw.getEnumConstants()));
+            return typed("string").set("enum", JsonMappers.INDENTED.valueToTree(raw.getEnumConstants()));
         }
         return switch (raw.getName().replaceFirst("^java\\.(\\w+\\.)+", "")) {
             case "String", "UUID", "URI", "Path" -> typed("string");
@@ -80,10 +81,10 @@ final class ResultSchema {
         }
         if (raw.isSealed()) {
             return anyOf(Stream.of(raw.getPermittedSubclasses())
-                    .map(each -> schema(Reports.JSON.constructType(each)))
+                    .map(each -> schema(JsonMappers.INDENTED.constructType(each)))
                     .toList());
         }
-        BeanDescription bean = Reports.JSON.getSerializationConfig().introspect(type);
+        BeanDescription bean = JsonMappers.INDENTED.getSerializationConfig().introspect(type);
         if (bean.findJsonValueAccessor() != null) {
             return schema(bean.findJsonValueAccessor().getType());
         }
@@ -121,12 +122,12 @@ final class ResultSchema {
     }
 
     private static ObjectNode anyOf(List<ObjectNode> schemas) {
-        return Reports.JSON
+        return JsonMappers.INDENTED
                 .createObjectNode()
-                .set("anyOf", Reports.JSON.createArrayNode().addAll(schemas));
+                .set("anyOf", JsonMappers.INDENTED.createArrayNode().addAll(schemas));
     }
 
     private static ObjectNode typed(String type) {
-        return Reports.JSON.createObjectNode().put("type", type);
+        return JsonMappers.INDENTED.createObjectNode().put("type", type);
     }
 }

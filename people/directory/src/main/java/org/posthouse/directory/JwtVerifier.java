@@ -2,7 +2,6 @@ package org.posthouse.directory;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -32,6 +31,7 @@ import org.jose4j.jwt.consumer.JwtConsumerBuilder;
 import org.jose4j.keys.EllipticCurves;
 import org.jose4j.lang.JoseException;
 import org.posthouse.cluster.directory.OidcProvider;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.TextFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +41,6 @@ import org.slf4j.LoggerFactory;
 /// and nothing else: a key of one kind verifies no other algorithm.
 public final class JwtVerifier implements TokenVerifier {
     private static final Logger LOG = LoggerFactory.getLogger(JwtVerifier.class);
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern COMPACT = Pattern.compile("[\\w=-]+\\.[\\w=-]+\\.[\\w=-]+");
     private static final int TOKEN_CHARS_MAX = 16 << 10;
     static final int KEYS_BYTES_MAX = 256 << 10;
@@ -141,7 +140,7 @@ public final class JwtVerifier implements TokenVerifier {
                     .setAllowedClockSkewInSeconds(SKEW_SECONDS)
                     .build()
                     .process(token);
-            return JSON.readTree(payload);
+            return JsonMappers.DATA.readTree(payload);
         } catch (InvalidJwtException e) {
             throw new IOException(reason(e), e);
         } catch (JoseException | JsonProcessingException | GeneralSecurityException | IllegalArgumentException e) {
@@ -231,7 +230,7 @@ public final class JwtVerifier implements TokenVerifier {
     }
 
     private static JsonNode header(String token) throws IOException {
-        return JSON.readTree(Base64.getUrlDecoder().decode(token.split("\\.", 2)[0]));
+        return JsonMappers.DATA.readTree(Base64.getUrlDecoder().decode(token.split("\\.", 2)[0]));
     }
 
     private static String text(JsonNode object, String field) {

@@ -2,7 +2,6 @@ package org.posthouse.directory;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -21,11 +20,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.LogText;
 
 /// Fetches and caches access tokens for logins at other mail servers. Thread-safe; one request runs at a time.
 public final class OAuthClient {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int RESPONSE_BYTES_MAX = 64 << 10;
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
@@ -122,9 +121,9 @@ public final class OAuthClient {
         int status = response.statusCode();
         JsonNode answer;
         try {
-            answer = JSON.readTree(response.body());
+            answer = JsonMappers.DATA.readTree(response.body());
         } catch (JsonProcessingException _) {
-            answer = JSON.missingNode();
+            answer = JsonMappers.DATA.missingNode();
         }
         if (status == 200 && answer.path("access_token").asText("").matches("[!-~]+")) {
             return answer;

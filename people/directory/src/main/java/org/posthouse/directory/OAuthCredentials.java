@@ -2,7 +2,6 @@ package org.posthouse.directory;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -18,13 +17,13 @@ import org.jose4j.jws.AlgorithmIdentifiers;
 import org.jose4j.jws.JsonWebSignature;
 import org.jose4j.jwt.JwtClaims;
 import org.jose4j.lang.JoseException;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.TextFile;
 
 /// What an [OAuthClient] presents to a token endpoint: client credentials (RFC 6749 section 4.4), a refresh token
 /// (section 6) or a service account's key (RFC 7523). They come as a JSON object, such as Google's key file or the
 /// output of `az ad sp create-for-rbac`. No error message contains a secret.
 public final class OAuthCredentials {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int FILE_BYTES_MAX = 64 << 10;
     private static final Duration ASSERTION_LIFE = Duration.ofMinutes(30);
 
@@ -77,7 +76,7 @@ public final class OAuthCredentials {
     public static OAuthCredentials parse(String text) throws IOException {
         JsonNode json;
         try {
-            json = JSON.readTree(text);
+            json = JsonMappers.DATA.readTree(text);
         } catch (JsonProcessingException _) { // its message would quote the file
             throw new IOException("not valid JSON");
         }
@@ -119,7 +118,8 @@ public final class OAuthCredentials {
 
     /// One line that includes the secrets: store it as a password is stored.
     public String json() {
-        return JSON.createObjectNode()
+        return JsonMappers.DATA
+                .createObjectNode()
                 .put("token_uri", endpoint)
                 .put(perUser() ? "client_email" : "client_id", client)
                 .put("client_secret", secret)

@@ -2,7 +2,6 @@ package org.posthouse.directory;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -14,12 +13,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.posthouse.cluster.directory.OidcProvider;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.LogText;
 
 /// Fetches the keys of an OpenID provider.
 public final class OidcKeys {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private OidcKeys() {}
 
     /// From its JWK set, which its configuration names unless an operator has.
@@ -34,7 +32,7 @@ public final class OidcKeys {
         try {
             String url = provider.keysFrom();
             if (url.equals(OidcProvider.DISCOVERY)) {
-                JsonNode configuration = JSON.readTree(get(client, provider.discovery(), timeout));
+                JsonNode configuration = JsonMappers.DATA.readTree(get(client, provider.discovery(), timeout));
                 String issuer = configuration.path("issuer").asText();
                 if (!issuer.equals(provider.issuer())) { // OpenID Connect Discovery section 4.3
                     throw new IOException("the provider says that its issuer is " + LogText.quoted(issuer));

@@ -1,7 +1,5 @@
 package org.posthouse.login;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +10,7 @@ import java.util.stream.Stream;
 import org.posthouse.cluster.LoginOffer;
 import org.posthouse.login.SaslExchange.Mechanisms;
 import org.posthouse.wire.Balancers;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.Listener;
 import org.posthouse.wire.TextFile;
 
@@ -46,11 +45,6 @@ public record AccessFile(
     /// The form of a list of IMAP capabilities. `IMAP4rev1` cannot be withdrawn.
     public static final String CAPABILITIES_FORM = "|(?!.*(?i:-IMAP4rev1))-?[A-Za-z0-9=+-]+( -?[A-Za-z0-9=+-]+)*";
 
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .addModule(new com.fasterxml.jackson.datatype.jdk8.Jdk8Module())
-            .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
-
     /// @param issuer `iss` of all tokens
     /// @param audience one of their `aud`
     /// @param keys file with a JWK set, or with public keys in PEM, beside this one; a front end needs none
@@ -71,7 +65,7 @@ public record AccessFile(
     public static AccessFile of(Path folder) throws IOException {
         Path file = folder.resolve(NAME);
         if (!Files.exists(file)) {
-            return JSON.readValue("{}", AccessFile.class);
+            return JsonMappers.STRICT.readValue("{}", AccessFile.class);
         }
         try {
             return parse(Files.readAllBytes(file));
@@ -82,7 +76,7 @@ public record AccessFile(
 
     /// @throws IOException if the content is invalid
     public static AccessFile parse(byte[] content) throws IOException {
-        AccessFile read = JSON.readValue(TextFile.utf8(content), AccessFile.class);
+        AccessFile read = JsonMappers.STRICT.readValue(TextFile.utf8(content), AccessFile.class);
         read.check();
         return read;
     }

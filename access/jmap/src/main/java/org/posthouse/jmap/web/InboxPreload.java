@@ -1,19 +1,17 @@
 package org.posthouse.jmap.web;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.UUID;
 import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.Principals;
+import org.posthouse.wire.JsonMappers;
 
 /// Makes the requests with which the page begins, while the browser still fetches the page's script. The page takes an
 /// answer only for the very same calls (`jmap.js`), so one that asks differently is slower but not wrong.
 final class InboxPreload {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private InboxPreload() {}
 
     /// Returns the `methodCalls` and `methodResponses` of each request.
@@ -21,7 +19,7 @@ final class InboxPreload {
     /// @param account the account's id
     static ArrayNode of(MailVisit visit, JsonNode account) throws IOException {
         ObjectNode folders = exchange(visit, folders(account));
-        ArrayNode all = JSON.createArrayNode().add(folders);
+        ArrayNode all = JsonMappers.DATA.createArrayNode().add(folders);
         for (JsonNode mailbox : folders.at("/methodResponses/0/1/list")) {
             if (mailbox.path("role").asText().equals("inbox")) {
                 all.add(exchange(visit, threads(account, mailbox.get("id"))));
@@ -55,7 +53,7 @@ final class InboxPreload {
     }
 
     private static ObjectNode exchange(MailVisit visit, String calls) throws IOException {
-        ObjectNode request = JSON.createObjectNode().set("methodCalls", JSON.readTree(calls));
+        ObjectNode request = JsonMappers.DATA.createObjectNode().set("methodCalls", JsonMappers.DATA.readTree(calls));
         request.putArray("using")
                 .add(Jmap.CORE)
                 .add(Jmap.MAIL)

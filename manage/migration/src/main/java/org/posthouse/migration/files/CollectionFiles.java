@@ -3,7 +3,6 @@ package org.posthouse.migration.files;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -25,6 +24,7 @@ import org.posthouse.calendars.files.CollectionWriter;
 import org.posthouse.calendars.files.ItemImport;
 import org.posthouse.calendars.files.SourceCollection;
 import org.posthouse.mailstore.UserMail;
+import org.posthouse.wire.JsonMappers;
 
 /// The calendars and address books of an export. Each is an `.ics` or `.vcf` file, with its name and properties in a
 /// JSON file beside it.
@@ -38,7 +38,6 @@ final class CollectionFiles {
     private static final String EARLIER_COLLECTION = "dav/collection/";
 
     private static final String EARLIER_ITEM = "versioned/dav-item/";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     record Described(String name, CollectionSettings settings) {
         SourceCollection source(CollectionId.Type type) throws IOException {
@@ -73,7 +72,8 @@ final class CollectionFiles {
                 });
                 writer.finish();
             });
-            target.text(file + SETTINGS, JSON.writeValueAsString(new Described(id.name(), each.getValue())));
+            target.text(
+                    file + SETTINGS, JsonMappers.STRICT.writeValueAsString(new Described(id.name(), each.getValue())));
             counts.add(new ItemImport.Count(
                     ItemImport.Count.kind(id.type()),
                     title.isEmpty() && !id.isDefault() ? id.name() : title,
@@ -97,7 +97,8 @@ final class CollectionFiles {
             return Optional.empty();
         }
         try (InputStream in = PackedFile.open(settings)) {
-            return Optional.of(JSON.readValue(in.readNBytes(StoredItem.BYTES_MAX), Described.class)
+            return Optional.of(JsonMappers.STRICT
+                    .readValue(in.readNBytes(StoredItem.BYTES_MAX), Described.class)
                     .source(type));
         }
     }
@@ -106,7 +107,7 @@ final class CollectionFiles {
     static void readRecords(InputStream in, String where, ItemImport into) throws IOException {
         Map<CollectionId, SourceCollection> empty = new LinkedHashMap<>();
         Optional<CollectionId> current = Optional.empty();
-        try (JsonParser json = JSON.createParser(in)) {
+        try (JsonParser json = JsonMappers.STRICT.createParser(in)) {
             json.nextToken();
             while (json.nextToken() == JsonToken.FIELD_NAME) {
                 String key = json.currentName();
@@ -115,10 +116,12 @@ final class CollectionFiles {
                     CollectionId id = CollectionId.ofKey(key.substring(EARLIER_COLLECTION.length()));
                     empty.put(
                             id,
-                            new Described(id.name(), JSON.readValue(text, CollectionSettings.class)).source(id.type()));
+                            new Described(id.name(), JsonMappers.STRICT.readValue(text, CollectionSettings.class))
+                                    .source(id.type()));
                 } else if (key.startsWith(EARLIER_ITEM) && !key.equals(EARLIER_ITEM)) {
                     CollectionId id = CollectionId.ofKey(key.substring(EARLIER_ITEM.length()));
-                    JsonNode item = JSON.readTree(text).path("value").path("text");
+                    JsonNode item =
+                            JsonMappers.STRICT.readTree(text).path("value").path("text");
                     if (item.isTextual()
                             && (id.isDefault() || empty.containsKey(id) || current.equals(Optional.of(id)))) {
                         if (!current.equals(Optional.of(id))) {

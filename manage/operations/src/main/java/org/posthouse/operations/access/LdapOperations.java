@@ -32,8 +32,8 @@ import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.Failures.UsageException;
 import org.posthouse.operations.client.ProviderClient;
-import org.posthouse.services.text.Reports;
 import org.posthouse.services.text.TextTable;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.LogText;
 
 @Topic(name = "ldap", help = "Sync users from LDAP or Active Directory.")
@@ -200,7 +200,7 @@ public final class LdapOperations {
     /// Fields of JSON, for people.
     static TextTable table(Object result) {
         TextTable table = new TextTable("NAME", "VALUE");
-        Reports.JSON
+        JsonMappers.INDENTED
                 .valueToTree(result)
                 .forEachEntry((name, value) -> table.row(
                         name.replaceAll("(?=[A-Z])", "-").toLowerCase(Locale.ROOT),

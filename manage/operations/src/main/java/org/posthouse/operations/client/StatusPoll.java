@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.posthouse.agent.ClusterClient;
 import org.posthouse.link.Link;
-import org.posthouse.services.text.Reports;
+import org.posthouse.wire.JsonMappers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,7 +75,7 @@ public record StatusPoll(Optional<ObjectNode> newest, Set<String> late) {
     private static Optional<ObjectNode> ask(Link node, Duration deadline) {
         try {
             // A node with a new disk knows no nodes, and would report that nothing is wrong.
-            return Optional.of((ObjectNode) Reports.JSON.readTree(new ClusterClient(node).statusJson(deadline)))
+            return Optional.of((ObjectNode) JsonMappers.INDENTED.readTree(new ClusterClient(node).statusJson(deadline)))
                     .filter(report -> !report.path("nodes").isEmpty());
         } catch (IOException e) {
             LOG.debug("No status from {}: {}", node.peer(), e.getMessage());

@@ -35,7 +35,7 @@ import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.client.Failures.UsageException;
 import org.posthouse.operations.client.StatusQuery;
 import org.posthouse.operations.client.StatusText;
-import org.posthouse.services.text.Reports;
+import org.posthouse.wire.JsonMappers;
 
 @Topic(
         name = "front-end address",
@@ -49,8 +49,8 @@ public final class AddressOperations {
         @Override
         public Printed<List<StatusReport.AddressStatus>> run(Invocation call) throws IOException {
             JsonNode status = call.control().status();
-            var addresses =
-                    Reports.JSON.treeToValue(status.path("publicAddresses"), StatusReport.AddressStatus[].class);
+            var addresses = JsonMappers.INDENTED.treeToValue(
+                    status.path("publicAddresses"), StatusReport.AddressStatus[].class);
             return new Printed<>(List.of(addresses), StatusText.addresses(status));
         }
     }

@@ -21,9 +21,9 @@ import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.Installation;
 import org.posthouse.services.machine.Machine;
 import org.posthouse.services.machine.MachineService;
-import org.posthouse.services.text.Reports;
 import org.posthouse.smtp.SmtpOptions;
 import org.posthouse.wire.AtomicFiles;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.Listener;
 import org.posthouse.wire.TextFile;
 
@@ -140,8 +140,8 @@ record LocalSettings(Path folder, boolean frontEnd) {
         var _ = AccessFile.of(folder); // says what is wrong with it
         Path file = folder.resolve(AccessFile.NAME);
         return Files.exists(file)
-                ? Reports.JSON.readValue(TextFile.utf8(Files.readAllBytes(file)), ObjectNode.class)
-                : Reports.JSON.createObjectNode();
+                ? JsonMappers.INDENTED.readValue(TextFile.utf8(Files.readAllBytes(file)), ObjectNode.class)
+                : JsonMappers.INDENTED.createObjectNode();
     }
 
     private static String text(JsonNode value, String standard) {

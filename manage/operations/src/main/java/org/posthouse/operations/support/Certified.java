@@ -15,12 +15,12 @@ import java.util.stream.Stream;
 import org.posthouse.link.LinkServices;
 import org.posthouse.link.PeerIdentity;
 import org.posthouse.services.machine.Installation;
-import org.posthouse.services.text.Reports;
 import org.posthouse.support.Catalog;
 import org.posthouse.support.NodeFacts;
 import org.posthouse.support.Report;
 import org.posthouse.support.Rule;
 import org.posthouse.support.Severity;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.Pem;
 
 /// Signed records of runs that passed, in `operator/certified/` of the folder: what a cluster of this authority's ran
@@ -57,7 +57,7 @@ public final class Certified {
             throw new IOException("not certified: not all tests ran on " + String.join(", ", silent));
         }
         Path tls = installation.operatorTls();
-        byte[] json = Reports.JSON.writeValueAsBytes(report);
+        byte[] json = JsonMappers.INDENTED.writeValueAsBytes(report);
         Path folder = Files.createDirectories(installation.dir().resolve(FOLDER));
         Path file = folder.resolve("certified-" + report.at() + ".json");
         try {
@@ -67,7 +67,7 @@ public final class Certified {
             Base64.Encoder base64 = Base64.getEncoder();
             X509Certificate own =
                     Pem.certificates(tls.resolve(PeerIdentity.CHAIN_FILE)).getFirst();
-            Reports.JSON.writeValue(
+            JsonMappers.INDENTED.writeValue(
                     file.toFile(),
                     new Signed(
                             new String(json, StandardCharsets.UTF_8),
@@ -105,7 +105,7 @@ public final class Certified {
     ///
     /// @param tls the operator's folder of certificates
     static Report read(Path file, Path tls) throws IOException {
-        Signed signed = Reports.JSON.readValue(file.toFile(), Signed.class);
+        Signed signed = JsonMappers.INDENTED.readValue(file.toFile(), Signed.class);
         byte[] json = signed.report().getBytes(StandardCharsets.UTF_8);
         try {
             X509Certificate signer = (X509Certificate) CertificateFactory.getInstance("X.509")
@@ -129,7 +129,7 @@ public final class Certified {
             throw new IOException(
                     file + " is not signed by an operator of this cluster (" + e.getMessage() + "): delete it", e);
         }
-        return Reports.JSON.readValue(json, Report.class);
+        return JsonMappers.INDENTED.readValue(json, Report.class);
     }
 
     private static boolean operator(X509Certificate certificate) {

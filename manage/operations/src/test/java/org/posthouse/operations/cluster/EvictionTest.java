@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.posthouse.services.text.Reports;
+import org.posthouse.wire.JsonMappers;
 
 /// How `node evict` waits.
 class EvictionTest {
@@ -19,7 +19,7 @@ class EvictionTest {
         now += Eviction.STANDSTILL_MAX.toNanos() + 1;
         String status =
                 "{'nodes': [{'name': 'n1', 'state': 'up'}], 'virtualServers': [{'name': 'vs1', " + server + "}]}";
-        return eviction.holds(Reports.JSON.readTree(status.replace('\'', '"')));
+        return eviction.holds(JsonMappers.INDENTED.readTree(status.replace('\'', '"')));
     }
 
     @Test
@@ -29,7 +29,7 @@ class EvictionTest {
         assertThat(muchLater("'replicas': [{'node': 'n1'}]")).isFalse();
         assertThat(muchLater("'replicas': [{'node': 'n1'}], 'change': 'to n4'")).isFalse();
         assertThat(muchLater("'owner': 'n2'")).isFalse();
-        assertThat(eviction.holds(Reports.JSON.readTree("{}"))).isTrue();
+        assertThat(eviction.holds(JsonMappers.INDENTED.readTree("{}"))).isTrue();
         assertThat(told)
                 .containsExactly(
                         "n1 still has vs1 ...",

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.posthouse.agent.StatusReport.CatchUpStatus;
 import org.posthouse.cluster.Disk;
 import org.posthouse.monitoring.Trouble;
-import org.posthouse.services.text.Reports;
+import org.posthouse.wire.JsonMappers;
 
 /// The [Troubles] of replicas: failure, divergence and lack of space. Catching up is not a trouble.
 public final class ReplicaTroubles {
@@ -50,7 +50,7 @@ public final class ReplicaTroubles {
                 .valueStream()
                 .filter(replica -> replica.has("catchUp"))
                 .map(replica -> replica.path("node").asText() + " is catching up: "
-                        + Reports.JSON
+                        + JsonMappers.INDENTED
                                 .convertValue(replica.get("catchUp"), CatchUpStatus.class)
                                 .text())
                 .toList();

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import org.posthouse.agent.RollbackReport;
 import org.posthouse.mailstore.salvage.Salvage;
 import org.posthouse.monitoring.Trouble;
-import org.posthouse.services.text.Reports;
+import org.posthouse.wire.JsonMappers;
 
 /// The [Troubles] of rolled-back disks, of the replicas that they have outvoted, and of cloned nodes.
 final class RollbackTroubles {
@@ -23,7 +23,7 @@ final class RollbackTroubles {
         for (JsonNode node : status.path("nodes")) {
             if (node.hasNonNull("rollbacks")) {
                 String name = node.path("name").asText();
-                RollbackReport report = Reports.JSON.convertValue(node.get("rollbacks"), RollbackReport.class);
+                RollbackReport report = JsonMappers.INDENTED.convertValue(node.get("rollbacks"), RollbackReport.class);
                 if (report.rolledBack()) {
                     all.add(rolledBack(name));
                 }

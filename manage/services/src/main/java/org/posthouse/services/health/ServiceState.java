@@ -8,7 +8,7 @@ import org.posthouse.agent.Hazards;
 import org.posthouse.cluster.coordinator.Connectivity;
 import org.posthouse.cluster.heartbeat.ReachWatch;
 import org.posthouse.monitoring.Activity;
-import org.posthouse.services.text.Reports;
+import org.posthouse.wire.JsonMappers;
 
 /// Whether users are served, by a status in JSON. No trouble may reassure unless they are.
 public record ServiceState(JsonNode status, Hazards hazards) {
@@ -17,7 +17,7 @@ public record ServiceState(JsonNode status, Hazards hazards) {
         return new ServiceState(
                 status,
                 status.hasNonNull(Hazards.FIELD)
-                        ? Reports.JSON.convertValue(status.get(Hazards.FIELD), Hazards.class)
+                        ? JsonMappers.INDENTED.convertValue(status.get(Hazards.FIELD), Hazards.class)
                         : Hazards.NONE);
     }
 

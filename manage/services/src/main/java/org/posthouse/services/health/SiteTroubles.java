@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.posthouse.agent.SiteStatus;
 import org.posthouse.cluster.coordinator.SiteSurvival;
 import org.posthouse.monitoring.Trouble;
-import org.posthouse.services.text.Reports;
+import org.posthouse.wire.JsonMappers;
 
 /// The [Troubles] of sites: a loss that should be survived and is not, and a far copy that falls behind.
 public final class SiteTroubles {
@@ -24,7 +24,7 @@ public final class SiteTroubles {
     public static List<SiteStatus> sites(JsonNode status) {
         return status.path("sites")
                 .valueStream()
-                .map(site -> Reports.JSON.convertValue(site, SiteStatus.class))
+                .map(site -> JsonMappers.INDENTED.convertValue(site, SiteStatus.class))
                 .toList();
     }
 

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.cluster.ClusterImage;
-import org.posthouse.services.text.Reports;
+import org.posthouse.wire.JsonMappers;
 
 /// A build of Posthouse, as `upgrade --describe` tells it to other builds.
 ///
@@ -34,7 +34,7 @@ public record Build(String version, int featureLevel) {
             String said =
                     Subprocess.run(List.of("env", "-u", "POSTHOUSE_JAVA_OPTS", launcher, "upgrade", "--describe"));
             // The JVM may have something to say first.
-            return Reports.JSON.readValue(said.substring(Math.max(0, said.indexOf('{'))), Build.class);
+            return JsonMappers.INDENTED.readValue(said.substring(Math.max(0, said.indexOf('{'))), Build.class);
         } catch (IOException _) {
             return UNKNOWN;
         }

@@ -1,8 +1,5 @@
 package org.posthouse.services.machine;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -17,6 +14,7 @@ import org.posthouse.cluster.ClientProtocol.Port;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FirstPlan;
 import org.posthouse.wire.AtomicFiles;
+import org.posthouse.wire.JsonMappers;
 
 /// One machine of a real cluster, in a folder of its own (`/var/lib/posthouse`, say):
 ///
@@ -34,9 +32,6 @@ public record Machine(Path dir) implements Installation {
     private static final String NODES_FILE = "operator/nodes.json";
     /// Marks a folder whose content is from an unfinished setup.
     public static final String SETUP_BEGUN = "setup-begun";
-
-    private static final ObjectMapper JSON =
-            JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
     /// `node.json`.
     ///
@@ -209,7 +204,8 @@ public record Machine(Path dir) implements Installation {
         Path file = dir.resolve(NODES_FILE);
         SortedMap<String, String> nodes = new TreeMap<>();
         if (Files.exists(file)) {
-            JSON.readTree(file.toFile())
+            JsonMappers.STRICT
+                    .readTree(file.toFile())
                     .properties()
                     .forEach(node -> nodes.put(node.getKey(), node.getValue().asText()));
         }
@@ -260,13 +256,13 @@ public record Machine(Path dir) implements Installation {
 
     private <T> Optional<T> read(String name, Class<T> type) throws IOException {
         Path file = dir.resolve(name);
-        return Files.exists(file) ? Optional.of(JSON.readValue(file.toFile(), type)) : Optional.empty();
+        return Files.exists(file) ? Optional.of(JsonMappers.STRICT.readValue(file.toFile(), type)) : Optional.empty();
     }
 
     private void write(String name, Object content) throws IOException {
         Path file = dir.resolve(name);
         Files.createDirectories(file.getParent());
-        AtomicFiles.write(file, JSON.writeValueAsBytes(content));
+        AtomicFiles.write(file, JsonMappers.INDENTED.writeValueAsBytes(content));
     }
 
     private static SortedMap<String, InetSocketAddress> addresses(SortedMap<String, String> given) throws IOException {

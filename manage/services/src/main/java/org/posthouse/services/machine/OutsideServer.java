@@ -1,8 +1,5 @@
 package org.posthouse.services.machine;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +16,7 @@ import org.posthouse.replication.Durable;
 import org.posthouse.replication.SharedFolder;
 import org.posthouse.wire.AtomicFiles;
 import org.posthouse.wire.BootClock;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.OwnFolder;
 import org.posthouse.wire.TlsIdentity;
 
@@ -35,8 +33,6 @@ import org.posthouse.wire.TlsIdentity;
 public record OutsideServer(Path dir) {
     private static final String FILE = "server.json";
     private static final String HOST = "127.0.0.1";
-    private static final ObjectMapper JSON =
-            JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
     /// `server.json`.
     ///
@@ -66,10 +62,10 @@ public record OutsideServer(Path dir) {
         try (SharedFolder first = take(settings, "posthouse server create", true, _ -> {})) {
             AtomicFiles.write(
                     first.epoch().resolve(NodeSetup.FORMING),
-                    JSON.writeValueAsBytes(new Machine.Forming(plan, System.currentTimeMillis())));
+                    JsonMappers.INDENTED.writeValueAsBytes(new Machine.Forming(plan, System.currentTimeMillis())));
         }
         // Last: a folder without it holds none.
-        AtomicFiles.write(dir.resolve(FILE), JSON.writeValueAsBytes(settings));
+        AtomicFiles.write(dir.resolve(FILE), JsonMappers.INDENTED.writeValueAsBytes(settings));
     }
 
     /// Whether there is one in the folder.
@@ -86,7 +82,7 @@ public record OutsideServer(Path dir) {
             throw new IOException("there is no virtual server for a cluster service to start in " + dir + " (" + FILE
                     + " is not there): is the folder mounted? 'posthouse server create' makes one");
         }
-        return JSON.readValue(file.toFile(), Settings.class);
+        return JsonMappers.STRICT.readValue(file.toFile(), Settings.class);
     }
 
     /// The kind of file system that it is on, as the kernel has it.
@@ -140,7 +136,7 @@ public record OutsideServer(Path dir) {
         if (Files.notExists(forming)) {
             return Optional.empty();
         }
-        Machine.Forming planned = JSON.readValue(forming.toFile(), Machine.Forming.class);
+        Machine.Forming planned = JsonMappers.STRICT.readValue(forming.toFile(), Machine.Forming.class);
         return Optional.of(planned.plan().image(planned.createdMillis()));
     }
 

@@ -1,8 +1,5 @@
 package org.posthouse.services.machine;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +14,7 @@ import java.util.stream.Stream;
 import org.posthouse.cluster.FirstPlan;
 import org.posthouse.cluster.FirstPlan.PlannedNode;
 import org.posthouse.wire.AtomicFiles;
+import org.posthouse.wire.JsonMappers;
 
 /// A sample cluster: all nodes and front ends on this machine, each a process with a loopback address of its own.
 /// Kept in `DIR/cluster.json`; everything else about its layout follows from these few numbers.
@@ -54,8 +52,6 @@ public record SampleCluster(
     private static final int PORT_MAX = 65_535;
     private static final int RAFT = 800;
     private static final int LINK = 801;
-    private static final ObjectMapper JSON =
-            JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
     /// Ports on which clients are served; 0 for none.
     public record ClientPorts(int smtp, int submission, int imap, int imaps) {
@@ -102,12 +98,14 @@ public record SampleCluster(
     /// The cluster that lies in a folder, if one does.
     static Optional<SampleCluster> load(Path dir) throws IOException {
         Path file = dir.resolve(FILE);
-        return Files.exists(file) ? Optional.of(JSON.readValue(file.toFile(), SampleCluster.class)) : Optional.empty();
+        return Files.exists(file)
+                ? Optional.of(JsonMappers.STRICT.readValue(file.toFile(), SampleCluster.class))
+                : Optional.empty();
     }
 
     /// Writes `DIR/cluster.json`, the last step of making a cluster: a folder without it holds none.
     public void save(Path dir) throws IOException {
-        AtomicFiles.write(dir.resolve(FILE), JSON.writeValueAsBytes(this));
+        AtomicFiles.write(dir.resolve(FILE), JsonMappers.INDENTED.writeValueAsBytes(this));
     }
 
     /// `n1`, `n2`, ..., and `w1`, if there is a witness, but for those evicted.

@@ -1,11 +1,10 @@
 package org.posthouse.mailstore.records;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.function.Function;
+import org.posthouse.wire.JsonMappers;
 
 /// Converts a record to and from its stored text. An empty text removes the record.
 public record RecordCodec<T>(Function<T, String> encoder, Function<String, T> decoder) {
@@ -16,17 +15,13 @@ public record RecordCodec<T>(Function<T, String> encoder, Function<String, T> de
     ///
     /// @param parameters of a generic type
     public static <T> RecordCodec<T> json(Class<? super T> type, Class<?>... parameters) {
-        JavaType full = Mapper.JSON.getTypeFactory().constructParametricType(type, parameters);
-        return new RecordCodec<>(value -> Mapper.JSON.valueToTree(value).toString(), text -> {
+        JavaType full = JsonMappers.DATA.getTypeFactory().constructParametricType(type, parameters);
+        return new RecordCodec<>(value -> JsonMappers.DATA.valueToTree(value).toString(), text -> {
             try {
-                return Mapper.JSON.readValue(text, full);
+                return JsonMappers.DATA.readValue(text, full);
             } catch (IOException e) {
                 throw new UncheckedIOException("invalid stored " + type.getSimpleName(), e);
             }
         });
-    }
-
-    private static final class Mapper {
-        static final ObjectMapper JSON = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
     }
 }
