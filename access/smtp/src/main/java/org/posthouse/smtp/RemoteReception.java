@@ -1,7 +1,10 @@
 package org.posthouse.smtp;
 
+import org.posthouse.link.call.CallRefusedException;
+import org.posthouse.delivery.intake.RoomCheck;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.delivery.intake.HeardAnswers;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -75,8 +78,7 @@ public final class RemoteReception extends DirectoryReception implements AutoClo
     private void report(String virtualServer, List<Action.Answered> answers) throws IOException {
         Link owner = owners.owner(virtualServer)
                 .orElseThrow(() -> new IOException("no owner of " + virtualServer + " is known"));
-        Opening head = new Opening(DeliverService.HEARD, new TreeMap<>(Map.of("virtual-server", virtualServer)));
-        byte[] _ = owner.call(head, DeliverService.lines(answers), min(patience.attempt(), REPORT_WITHIN));
+        var _ = HeardAnswers.CALL.within(min(patience.attempt(), REPORT_WITHIN)).ask(owner, new HeardAnswers(virtualServer, answers));
     }
 
     /// Tells owners what clients have heard last; the links must still stand.
@@ -118,45 +120,30 @@ public final class RemoteReception extends DirectoryReception implements AutoClo
                         .isPresent()) {
             return accepted;
         }
-        TreeMap<String, String> fields =
-                new TreeMap<>(Map.of("virtual-server", local.virtualServer(), "size", Long.toString(declaredSize)));
-        fields.put(DeliverService.UNLIMITED, "");
+        RoomCheck check = new RoomCheck(local.virtualServer(), local.users(), declaredSize, "", true);
         // Owners of earlier releases know no questions about mail that leaves: then nobody takes any.
-        Opening question = new Opening(stays ? DeliverService.RECIPIENT : DeliverService.OUTGOING, fields);
-        byte[] users = String.join("\n", local.users()).getBytes(StandardCharsets.UTF_8);
-        AskingDeadline asking = new AskingDeadline(patience.pauseMax().dividedBy(4));
+        LinkCall<RoomCheck, RoomCheck.Room> call = stays ? RoomCheck.RECIPIENT : RoomCheck.OUTGOING;
+AskingDeadline asking = new AskingDeadline(patience.pauseMax().dividedBy(4));
         return repeat(local.virtualServer(), patience.recipient(), "a recipient", () -> false, (owner, wait, left) -> {
                     Duration deadline = min(asking.next(), min(patience.attempt(), left));
-                    return switch (ask(owner, wait, question, users, deadline)) {
-                        case "ok" -> Optional.of(accepted);
-                        case DeliverService.UNLIMITED -> {
+                    try {
+                        RoomCheck.Room room = call.within(deadline).ask(owner, check, Map.of(), stream -> wait.use(owner, stream));
+                        if (room.unlimited()) {
                             unlimited.note(owner, local);
-                            yield Optional.of(accepted);
                         }
-                        case "full" -> Optional.of(new RecipientAnswer.Refused(Answer.OVER_QUOTA));
-                        case String answer
-                        when answer.startsWith(DeliverService.ANSWER) ->
-                            Optional.of(new RecipientAnswer.Refused(
-                                    Answer.parse(answer.substring(DeliverService.ANSWER.length()))));
-                        case String answer -> retry(owner, local.virtualServer(), answer);
-                    };
+                        return Optional.of(room.refusal().<RecipientAnswer>map(RecipientAnswer.Refused::new).orElse(accepted));
+                    } catch (CallRefusedException e) {
+                        LOG.debug("{} replied for {}: {}", owner.peer(), local.virtualServer(), e.getMessage());
+                        return Optional.empty();
+                    } finally {
+                        wait.done();
+                    }
                 })
                 .orElseGet(() -> new RecipientAnswer.Refused(Answer.NO_OWNER));
     }
 
-    /// Ends at once when another node owns the virtual server.
-    private static String ask(Link owner, OwnerWait wait, Opening question, byte[] users, Duration deadline)
-            throws IOException {
-        try {
-            byte[] answer = owner.call(question, users, deadline, stream -> wait.use(owner, stream));
-            return new String(answer, StandardCharsets.UTF_8);
-        } finally {
-            wait.done();
-        }
-    }
-
     @Override
-    public MessageSink begin(Envelope envelope) {
+public MessageSink begin(Envelope envelope) {
         // The sender's virtual server takes in what is for several, for it is the one to be told if some fail.
         // It also counts what the account sends.
         String sender = envelope.attributes().get(Attributes.ACCOUNT).orElse(envelope.sender());
@@ -189,10 +176,7 @@ public final class RemoteReception extends DirectoryReception implements AutoClo
                 .orElse(Answer.TRY_LATER);
     }
 
-    private static <T> Optional<T> retry(Link owner, String virtualServer, String text) {
-        LOG.debug("{} replied for {}: {}", owner.peer(), virtualServer, text);
-        return Optional.empty();
-    }
+    
 
     /// Tries at the owner, and at the next one, until there is a result or the time is over. Not for a client that has
     /// left: it sends the message again, and might have its answer to that one first.

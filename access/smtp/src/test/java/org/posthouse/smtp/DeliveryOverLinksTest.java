@@ -30,7 +30,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.delivery.AddressBook;
 import org.posthouse.delivery.Answer;
-import org.posthouse.delivery.DeliveryHead;
 import org.posthouse.delivery.Envelope;
 import org.posthouse.delivery.RecipientPlace;
 import org.posthouse.delivery.SpoolSpace;
@@ -90,9 +89,7 @@ class DeliveryOverLinksTest {
                 _ -> Optional.of(new DeliverService.Served(store, Duration.ofHours(4), true, Optional::empty)),
                 _ -> 0,
                 DeliverySteps.LOCAL_ONLY);
-        offered.register(DeliveryHead.DELIVER, LinkServices::nodesAndFrontEnds, service);
-        offered.register(DeliverService.RECIPIENT, LinkServices::nodesAndFrontEnds, service);
-        offered.register(DeliverService.HEARD, LinkServices::nodesAndFrontEnds, service);
+        service.calls().forEach(offer -> offer.register(offered));
         linkServer = listen(FreePorts.one());
         links = new Links(identity(authority, "front-end:f1"), new LinkServices(), LinkSettings.DEFAULT);
         LinkOwners owners = new LinkOwners(links);

@@ -1,5 +1,7 @@
 package org.posthouse.smtp;
 
+import org.posthouse.feature.Feature;
+import org.posthouse.link.LinkServices;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -11,7 +13,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import org.posthouse.link.Link;
-import org.posthouse.link.LinkService;
 import org.posthouse.link.LinkStream;
 import org.posthouse.link.Opening;
 import org.posthouse.link.PeerCertificate;
@@ -41,11 +42,11 @@ final class PipeLink implements Link {
     final Queue<Fault> faults = new ConcurrentLinkedQueue<>();
     final CountDownLatch frozen = new CountDownLatch(1);
     private final String peer;
-    private final LinkService service;
+    private final LinkServices services = new LinkServices();
 
-    PipeLink(String peer, LinkService service) {
+    PipeLink(String peer, Feature feature) {
         this.peer = peer;
-        this.service = service;
+        feature.calls().forEach(offer -> offer.register(services));
     }
 
     private Fault next() {
@@ -79,7 +80,7 @@ final class PipeLink implements Link {
 
     private void serve(Stream stream) {
         try {
-            service.stream(this, stream);
+            services.service(stream.opening().kind()).orElseThrow().stream(this, stream);
         } catch (IOException e) {
             stream.reset(e.toString());
         }
@@ -100,7 +101,7 @@ final class PipeLink implements Link {
             }
             case Fault.None() -> {
                 try {
-                    yield service.call(this, head, request);
+                    yield services.service(head.kind()).orElseThrow().call(this, head, request);
                 } catch (RuntimeException e) {
                     throw new RemoteException(e.toString());
                 }

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +30,6 @@ import org.posthouse.compliance.ComplianceFeature;
 import org.posthouse.delivery.AddressBook;
 import org.posthouse.delivery.ClusterOutgoing;
 import org.posthouse.delivery.DeliveryFeature;
-import org.posthouse.delivery.DeliveryHead;
 import org.posthouse.delivery.NodeAddressBook;
 import org.posthouse.delivery.Quotas;
 import org.posthouse.delivery.SpoolSpace;
@@ -277,10 +275,9 @@ public final class NodeProcess {
         TransportType transport = features.add(
                 new TransportType(node, book, directory.redirects(), ways(), egress, signing, quarantines::takeReply));
         transports.complete(transport);
-        features.add(new SieveRules(
-                steps.outgoing(), node::image, () -> book, node.clock().stamps().withZone(ZoneId.systemDefault())));
-        features.add(new VacationReplies(
-                steps.outgoing(), () -> node.image().directory(), node.clock().stamps()));
+        features.add(new SieveRules(node, steps.outgoing(), book));
+        features.add(new VacationReplies(node, steps.outgoing()));
+features.add(new DeliverService(name -> smtp.store(name, transport.serves(name)), this::quota, steps));
         PeerIdentity identity = PeerIdentity.load(tls);
         NodeFeeds feeds = new NodeFeeds(node, secrets, egress.hosts(), scanners);
         features.add(new NewsType(node, clients, book, stores, feeds));
@@ -438,14 +435,7 @@ public final class NodeProcess {
         users = features.add(new UsageService(node, guard));
         features.add(trace);
         clock.register(services);
-        Quotas quotas = this::quota;
-        DeliverService deliver = new DeliverService(name -> smtp.store(name, transport.serves(name)), quotas, steps);
-        services.register(DeliveryHead.DELIVER, LinkServices::nodesAndFrontEnds, deliver);
-        services.register(DeliveryHead.ENQUEUE, LinkServices::nodesAndFrontEnds, deliver);
-        services.register(DeliveryHead.ENQUEUE_BINDING, LinkServices::nodesAndFrontEnds, deliver);
-        services.register(DeliverService.RECIPIENT, LinkServices::nodesAndFrontEnds, deliver);
-        services.register(DeliverService.OUTGOING, LinkServices::nodesAndFrontEnds, deliver);
-        services.register(DeliverService.HEARD, LinkServices::nodesAndFrontEnds, deliver);
+        
         Renewal.offer(setup.authority(), this::notRenewed, node.clock()).register(services);
 
         services.register(

@@ -1,5 +1,9 @@
 package org.posthouse.delivery.intake;
 
+import org.posthouse.link.call.CallRefusedException;
+import org.posthouse.feature.Feature;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.call.Offer;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -7,12 +11,9 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.posthouse.delivery.Answer;
 import org.posthouse.delivery.DeliveryHead;
 import org.posthouse.delivery.Likeness;
@@ -30,36 +31,18 @@ import org.posthouse.mailstore.StoreException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The node's side of [RemoteReception].
+/// Receives mail from front ends and from other nodes' queues, and answers their [RoomCheck]s and [HeardAnswers].
 ///
-/// - Stream `deliver`: a [DeliveryHead], the message, the end of the stream; back comes one line, either
-///   `answer CODE ENHANCED TEXT` for the client, or `retry WHY`: not the owner, or outcome unknown.
-/// - Stream `enqueue`: the same for a message that others get on other virtual servers, who are named behind the head.
-/// - Call `recipient` (fields `virtual-server`, `size`; the request is the users, one in a line): `ok`, `full`,
-///   `retry WHY`, or `answer CODE ENHANCED TEXT` for the address of a public folder that is gone. To a call with
-///   the field `unlimited`, that word is the answer if none of them has a quota. For `delivery` see [RoomCheck].
-/// - Call `outgoing`: the same for a message that others get outside the cluster; `answer CODE ENHANCED TEXT` if it is
-///   not taken for them.
-/// - Call `heard` (field `virtual-server`; the request is one answer in a line: key, space, delivery id): which answers
-///   were written to clients; the answer is empty.
+/// A message is a stream of one of the kinds in [DeliveryHead]: the head, the message, the end of the stream. Back comes
+/// one line, either `answer CODE ENHANCED TEXT` for the client, or `retry WHY`: not the owner, or outcome unknown.
 ///
 /// The stream's fields `content` (SHA-256 of what the client sent, in base64) and `apart` (delivery ids, with commas
 /// between) are what a client's own repeat is known by; a front end of an earlier release leaves them out.
-public final class DeliverService implements LinkService {
-
-    /// Kind of the call that asks whether there is room for one.
-    public static final String RECIPIENT = "recipient";
-
-    /// Kind of the call that asks the same, and whether mail may leave the cluster.
-    public static final String OUTGOING = "outgoing";
-
-    /// Kind of the call that says which answers clients have heard.
-    public static final String HEARD = "heard";
-
+public final class DeliverService implements Feature, LinkService {
     public static final String CONTENT = "content";
     public static final String APART = "apart";
-    public static final String UNLIMITED = "unlimited";
-    public static final String ANSWER = "answer ";
+    
+    static final String ANSWER = "answer ";
     static final String RETRY = "retry ";
 
     private static final Logger LOG = LoggerFactory.getLogger(DeliverService.class);
@@ -87,76 +70,46 @@ public final class DeliverService implements LinkService {
     }
 
     @Override
-    public byte[] call(Link from, Opening head, byte[] request) throws IOException {
-        List<String> lines = new String(request, StandardCharsets.UTF_8).lines().toList();
-        return switch (head.kind()) {
-            case RECIPIENT, OUTGOING -> {
-                String virtualServer = head.field("virtual-server");
-                long size = Long.parseLong(head.field("size"));
-                Optional<Answer> refusal =
-                        head.kind().equals(OUTGOING) ? steps.outgoing().refusal(virtualServer) : Optional.empty();
-                yield refusal.map(answer -> ANSWER + answer.line())
-                        .orElseGet(() -> room(virtualServer, lines, size, head.fields()))
-                        .getBytes(StandardCharsets.UTF_8);
-            }
-            case HEARD -> {
-                heard(head.field("virtual-server"), lines);
-                yield new byte[0];
-            }
-            default -> LinkService.super.call(from, head, request);
-        };
+    public List<Offer> calls() {
+        return List.of(
+                Offer.streams(DeliveryHead.DELIVER, LinkServices::nodesAndFrontEnds, this),
+                Offer.streams(DeliveryHead.ENQUEUE, LinkServices::nodesAndFrontEnds, this),
+                Offer.streams(DeliveryHead.ENQUEUE_BINDING, LinkServices::nodesAndFrontEnds, this),
+                RoomCheck.RECIPIENT.answeredBy((_, check) -> room(check)),
+                RoomCheck.OUTGOING.answeredBy((_, check) -> {
+                    Optional<Answer> refusal = steps.outgoing().refusal(check.virtualServer());
+                    return refusal.isPresent() ? new RoomCheck.Room(refusal, false) : room(check);
+                }),
+                HeardAnswers.CALL.answeredBy((_, heard) -> record(heard)));
     }
 
-    private void heard(String virtualServer, List<String> lines) throws IOException {
-        List<Action.Answered> answers = lines.stream()
-                .map(line -> {
-                    int space = line.indexOf(' ');
-                    return new Action.Answered(UUID.fromString(line.substring(0, space)), line.substring(space + 1));
-                })
-                .toList();
+    private MailStore store(String virtualServer) throws CallRefusedException {
+        return stores.apply(virtualServer)
+                .orElseThrow(() -> new CallRefusedException(CallRefusedException.Reason.NOT_OWNER, virtualServer + " is not on this node"))
+                .store();
+    }
+
+    private Void record(HeardAnswers heard) throws IOException {
         try {
-            StoreDelivery.heard(
-                    stores.apply(virtualServer)
-                            .orElseThrow(() -> new IOException(virtualServer + " is not on this node"))
-                            .store(),
-                    answers);
+            StoreDelivery.heard(store(heard.virtualServer()), heard.answers());
+            return null;
         } catch (StoreException e) {
             throw new IOException("cannot record reply confirmations: " + e.getMessage(), e);
         }
     }
 
-    /// The lines of a call `heard`.
-    public static byte[] lines(List<Action.Answered> answers) {
-        return answers.stream()
-                .map(answered -> answered.key() + " " + answered.deliveryId())
-                .collect(Collectors.joining("\n"))
-                .getBytes(StandardCharsets.UTF_8);
-    }
-
-    private String room(String virtualServer, List<String> users, long size, Map<String, String> fields) {
-        Optional<Served> served = stores.apply(virtualServer);
-        if (served.isEmpty()) {
-            return RETRY + virtualServer + " is not on this node";
-        }
+    private RoomCheck.Room room(RoomCheck check) throws CallRefusedException {
         try {
-            return RoomCheck.in(served.get().store(), quotas, users, size, fields.getOrDefault(RoomCheck.DELIVERY, ""))
-                    .map(answer -> answer.equals(Answer.OVER_QUOTA) ? "full" : ANSWER + answer.line())
-                    .orElseGet(
-                            () -> fields.containsKey(UNLIMITED) && Targets.unlimited(quotas, users) ? UNLIMITED : "ok");
+            return new RoomCheck.Room(
+                    RoomCheck.in(store(check.virtualServer()), quotas, check.users(), check.size(), check.deliveryId()),
+                    check.noticesUnlimited() && Targets.unlimited(quotas, check.users()));
         } catch (StoreException e) {
-            return RETRY + e.getMessage();
+            throw new CallRefusedException(CallRefusedException.Reason.NOT_OWNER, e.getMessage(), e);
         }
     }
 
     @Override
     public void stream(Link from, LinkStream stream) throws IOException {
-        String kind = stream.opening().kind();
-        if (!kind.equals(DeliveryHead.DELIVER)
-                && !kind.equals(DeliveryHead.ENQUEUE)
-                && !kind.equals(DeliveryHead.ENQUEUE_BINDING)) {
-            LinkService.super.stream(from, stream);
-            return;
-        }
         try (stream) {
             stream.readTimeout(READ_TIMEOUT);
             String line = take(from, stream);

@@ -1,31 +1,54 @@
 package org.posthouse.delivery.intake;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import org.posthouse.delivery.Answer;
+import org.posthouse.link.call.CallRefusedException;
 import org.posthouse.delivery.Quotas;
-import org.posthouse.delivery.Targets;
 import org.posthouse.directory.FolderAddress;
-import org.posthouse.link.Link;
+import java.io.IOException;
 import org.posthouse.link.Opening;
-import org.posthouse.mailstore.MailStore;
+import org.posthouse.link.call.LinkCall;
 import org.posthouse.mailstore.Mailbox;
+import org.posthouse.link.call.RequestCodec;
+import java.util.TreeMap;
+import java.util.List;
+import org.posthouse.link.Link;
+import java.time.Duration;
+import org.posthouse.mailstore.MailStore;
+import java.util.Map;
+import org.posthouse.delivery.Targets;
+import org.posthouse.link.LinkServices;
+import java.util.Optional;
+import org.posthouse.link.call.Codec;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import org.posthouse.link.call.CallRefusedException.Reason;
 
 /// Asks whether mailboxes have room for a message, without sending it.
-public final class RoomCheck {
-    /// A field of the call `recipient`.
-    static final String DELIVERY = "delivery";
+///
+/// @param deliveryId a mailbox that already has this delivery needs no room; `""` for a new message
+/// @param noticesUnlimited whether the caller understands [Room#unlimited]
+public record RoomCheck(String virtualServer, List<String> users, long size, String deliveryId, boolean noticesUnlimited) {
+    private static final RequestCodec<RoomCheck> QUESTION = new RequestCodec<>(RoomCheck::encode, RoomCheck::decode);
 
-    private static final Duration DEADLINE = Duration.ofSeconds(2);
+    /// Asks the owner for room.
+    public static final LinkCall<RoomCheck, Room> RECIPIENT = declare("recipient");
 
-    private RoomCheck() {}
+    /// Asks the owner for room, and whether mail may leave the cluster.
+    public static final LinkCall<RoomCheck, Room> OUTGOING = declare("outgoing");
 
-    /// Why one of them does not take it now.
+    /// The owner's answer.
+    ///
+    /// @param unlimited whether all are users without a quota, so that the caller need not ask again
+    public record Room(Optional<Answer> refusal, boolean unlimited) {}
+
+    private static LinkCall<RoomCheck, Room> declare(String name) {
+        return LinkCall.of(name, QUESTION, new RoomCodec())
+                .from(LinkServices::nodesAndFrontEnds)
+                .toServer(RoomCheck::virtualServer)
+                .mayRepeat()
+                .within(Duration.ofSeconds(2));
+    }
+
+    /// Returns why one of the users does not take a message now.
     ///
     /// @param deliveryId a mailbox that already has this delivery needs no room; `""` for a new message
     /// @throws StoreException if the store is not open here
@@ -40,22 +63,59 @@ public final class RoomCheck {
                 .anyMatch(mailbox -> store.deliveries().reached(mailbox.id(), deliveryId));
     }
 
-    /// The same at another node.
+    /// Makes the check of [#in] at another node.
     ///
-    /// @throws IOException if it cannot say now
+    /// @throws IOException if that node cannot say now
     public static Optional<Answer> at(
             Link owner, String virtualServer, List<String> users, long size, String deliveryId) throws IOException {
-        Opening question = new Opening(
-                DeliverService.RECIPIENT,
-                new TreeMap<>(
-                        Map.of("virtual-server", virtualServer, "size", Long.toString(size), DELIVERY, deliveryId)));
-        byte[] request = String.join("\n", users).getBytes(StandardCharsets.UTF_8);
-        String said = new String(owner.call(question, request, DEADLINE), StandardCharsets.UTF_8);
-        if (said.startsWith(DeliverService.RETRY)) {
-            throw new IOException(said);
+        return RECIPIENT.ask(owner, new RoomCheck(virtualServer, users, size, deliveryId, false)).refusal();
+    }
+
+    private RequestCodec.Encoded encode() {
+        Map<String, String> fields = new TreeMap<>(Map.of("virtual-server", virtualServer, "size", Long.toString(size)));
+        if (noticesUnlimited) {
+            fields.put("unlimited", "");
         }
-        return said.startsWith(DeliverService.ANSWER)
-                ? Optional.of(Answer.parse(said.substring(DeliverService.ANSWER.length())))
-                : Optional.of(Answer.OVER_QUOTA).filter(_ -> said.equals("full"));
+        if (!deliveryId.isEmpty()) {
+            fields.put("delivery", deliveryId);
+        }
+        return new RequestCodec.Encoded(fields, String.join("\n", users).getBytes(UTF_8));
+    }
+
+    private static RoomCheck decode(Opening head, byte[] users) {
+        return new RoomCheck(
+                head.field("virtual-server"),
+                new String(users, UTF_8).lines().toList(),
+                Long.parseLong(head.field("size")),
+                head.fields().getOrDefault("delivery", ""),
+                head.fields().containsKey("unlimited"));
+    }
+
+    /// An answer is `ok`, `unlimited`, `full`, `answer CODE ENHANCED TEXT` or `retry WHY`.
+    private static final class RoomCodec implements Codec<Room> {
+        @Override
+        public byte[] encode(Room room) {
+            return room.refusal
+                    .map(answer -> answer.equals(Answer.OVER_QUOTA) ? "full" : DeliverService.ANSWER + answer.line())
+                    .orElse(room.unlimited ? "unlimited" : "ok")
+                    .getBytes(UTF_8);
+        }
+
+        @Override
+        public Optional<byte[]> encodeRefusal(CallRefusedException refusal) {
+            return Optional.of((DeliverService.RETRY + refusal.getMessage()).getBytes(UTF_8));
+        }
+
+        @Override
+        public Room decode(byte[] bytes) throws CallRefusedException {
+            return switch (new String(bytes, UTF_8)) {
+                case "ok" -> new Room(Optional.empty(), false);
+                case "unlimited" -> new Room(Optional.empty(), true);
+                case "full" -> new Room(Optional.of(Answer.OVER_QUOTA), false);
+                case String said when said.startsWith(DeliverService.ANSWER) ->
+                    new Room(Optional.of(Answer.parse(said.substring(DeliverService.ANSWER.length()))), false);
+                case String said -> throw new CallRefusedException(Reason.NOT_OWNER, said);
+            };
+        }
     }
 }

@@ -1,5 +1,7 @@
 package org.posthouse.delivery.rules;
 
+import org.posthouse.feature.LocalNode;
+import java.time.ZoneId;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -24,6 +26,10 @@ public final class SieveRules implements DeliveryFeature, DeliveryStep {
     final Clock clock;
     final ScriptCache scripts = new ScriptCache();
     final Outgoing outgoing;
+
+    public SieveRules(LocalNode node, Outgoing outgoing, AddressBook addresses) {
+        this(outgoing, node::image, () -> addresses, node.clock().stamps().withZone(ZoneId.systemDefault()));
+    }
 
     /// @param clock in the zone of date tests
     public SieveRules(Outgoing outgoing, Supplier<ClusterImage> image, Supplier<AddressBook> addresses, Clock clock) {

@@ -1,5 +1,6 @@
 package org.posthouse.delivery.rules;
 
+import org.posthouse.feature.LocalNode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -73,6 +74,10 @@ public final class VacationReplies implements DeliveryFeature {
     private final Outgoing outgoing;
     private final Supplier<DirectoryImage> directory;
     private final InstantSource clock;
+
+    public VacationReplies(LocalNode node, Outgoing outgoing) {
+        this(outgoing, () -> node.image().directory(), node.clock().stamps());
+    }
 
     public VacationReplies(Outgoing outgoing, Supplier<DirectoryImage> directory, InstantSource clock) {
         this.outgoing = outgoing;
