@@ -4,6 +4,8 @@
   <parent><groupId>org.posthouse</groupId><artifactId>posthouse</artifactId><version>0.3.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>scheduling</artifactId>
   <dependencies>
+    <dependency><groupId>org.posthouse</groupId><artifactId>wire</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>jobs</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>feature</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>delivery</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>cluster</artifactId></dependency>
@@ -13,5 +15,7 @@
     <dependency><groupId>org.posthouse</groupId><artifactId>calendars</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>sharing</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -137,7 +137,7 @@ final class DavPrincipals {
                     call.collections(),
                     Grants.ALL,
                     change,
-                    new Outbox(call.collections(), change, call.account().orElseThrow(), call.now()));
+                    new Outbox(call.collections(), change, call.account().orElseThrow(), call.now(), call.scheduler().random()));
             return 200;
         });
     }

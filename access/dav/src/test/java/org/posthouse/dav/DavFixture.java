@@ -1,5 +1,7 @@
 package org.posthouse.dav;
 
+import org.posthouse.jobs.Background;
+import java.security.SecureRandom;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -60,8 +62,7 @@ abstract class DavFixture {
                             listsPeople ? "domain" : "off",
                             ClusterImage.CALENDARS_LEVEL - (upgraded ? 0 : 1)),
                     null,
-                    null,
-                    () -> now));
+                    null, () -> now, Background.system(), new SecureRandom()));
 
     @BeforeAll
     static void open(@TempDir Path folder) throws IOException {

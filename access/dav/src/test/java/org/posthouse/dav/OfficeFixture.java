@@ -1,5 +1,7 @@
 package org.posthouse.dav;
 
+import org.posthouse.jobs.Background;
+import java.security.SecureRandom;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -85,8 +87,7 @@ abstract class OfficeFixture implements ServerCalls.Transport {
     final CalendarScheduler scheduler = new CalendarScheduler(
             () -> new People(image.directory(), image.registry(), "domain", ClusterImage.FEATURE_LEVEL),
             this,
-            this::submit,
-            () -> now);
+            this::submit, () -> now, Background.system(), new SecureRandom());
     private final Dav dav = new Dav(_ -> 0, scheduler);
 
     @BeforeAll

@@ -1,5 +1,7 @@
 package org.posthouse.scheduling;
 
+import org.posthouse.jobs.Background;
+import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.posthouse.cluster.WebResource;
@@ -19,7 +21,7 @@ public record CalendarCluster(LocalNode node, ClusterStores stores) implements S
                 () -> People.of(node.image()),
                 new CalendarCluster(node, stores),
                 mailer,
-                node.clock().stamps());
+                node.clock().stamps(), node.background(), node.random());
         stores.register(
                 TOPIC,
                 server -> (store, in, out) ->

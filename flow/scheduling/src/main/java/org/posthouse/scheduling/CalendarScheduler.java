@@ -1,5 +1,7 @@
 package org.posthouse.scheduling;
 
+import org.posthouse.jobs.Background;
+import java.util.random.RandomGenerator;
 import java.time.InstantSource;
 import java.util.function.Supplier;
 import org.posthouse.cluster.ClusterImage;
@@ -8,7 +10,6 @@ import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.scheduling.share.CalendarLinks;
 import org.posthouse.scheduling.share.SharedCalendars;
-import org.posthouse.wire.TrustedClock;
 
 /// A node's scheduling. It keeps nothing that a new owner would miss.
 ///
@@ -17,6 +18,7 @@ import org.posthouse.wire.TrustedClock;
 public final class CalendarScheduler {
     private final Supplier<People> people;
     private final InstantSource clock;
+private final RandomGenerator random;
     private final ServerCalls calls;
     private final Dispatcher dispatcher;
     private final InvitationFiler filer;
@@ -25,22 +27,23 @@ public final class CalendarScheduler {
     private final CalendarLinks links;
 
     public CalendarScheduler(
-            Supplier<People> people, ServerCalls.Transport transport, InvitationMailer mailer, InstantSource clock) {
+            Supplier<People> people, ServerCalls.Transport transport, InvitationMailer mailer, InstantSource clock, Background background, RandomGenerator random) {
         this.people = people;
         this.clock = clock;
+this.random = random;
         calls = new ServerCalls(transport);
-        dispatcher = new Dispatcher(this, mailer);
+        dispatcher = new Dispatcher(this, mailer, background);
         filer = new InvitationFiler(this);
         availability = new Availability(this);
         sharing = new SharedCalendars(this);
         links = new CalendarLinks(this);
     }
 
-    /// For a scratch mailbox. With nobody in its directory, it never calls or mails.
-    public static CalendarScheduler ofNobody() {
+    /// Returns a scheduler for a scratch mailbox. With nobody in its directory, it never calls or mails.
+    public static CalendarScheduler ofNobody(InstantSource clock, Background background, RandomGenerator random) {
         People nobody = new People(DirectoryImage.EMPTY, Registry.EMPTY, "off", ClusterImage.FEATURE_LEVEL);
         return new CalendarScheduler(
-                () -> nobody, null, null, TrustedClock.system().stamps());
+                () -> nobody, null, null, clock, background, random);
     }
 
     public People people() {
@@ -51,7 +54,11 @@ public final class CalendarScheduler {
         return clock;
     }
 
-    public ServerCalls calls() {
+    public RandomGenerator random() {
+return random;
+}
+
+public ServerCalls calls() {
         return calls;
     }
 

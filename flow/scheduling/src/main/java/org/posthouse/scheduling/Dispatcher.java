@@ -1,5 +1,6 @@
 package org.posthouse.scheduling;
 
+import org.posthouse.jobs.Background;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,12 +39,14 @@ public final class Dispatcher {
     private static final String SMTP = "";
 
     private final CalendarScheduler scheduler;
+private final Background background;
     /// By user, while a thread works for them: whether it has to look again.
     private final Map<String, Boolean> running = new ConcurrentHashMap<>();
 
     private record Refused(List<String> recipients) {}
 
-    Dispatcher(CalendarScheduler scheduler, InvitationMailer mailer) {
+    Dispatcher(CalendarScheduler scheduler, InvitationMailer mailer, Background background) {
+this.background = background;
         this.scheduler = scheduler;
         scheduler.calls().register(MAIL, (server, letter) -> new Refused(mailer.send(server, letter)));
     }
@@ -56,7 +59,7 @@ public final class Dispatcher {
     private void wake(MailStore store, User user) {
         if (!Outbox.ENTRIES.in(store, user.address()).read("", "", 1).isEmpty()
                 && !running.merge(user.storedAs(), false, (_, _) -> true)) {
-            Thread.ofVirtual().name("invitations of " + user.address()).start(() -> {
+            background.start("invitations of " + user.address(), () -> {
                 do {
                     dispatchAll(store, user);
                 } while (running.compute(user.storedAs(), (_, again) -> again ? false : null) != null);

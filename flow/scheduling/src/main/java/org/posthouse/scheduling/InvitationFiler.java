@@ -189,7 +189,7 @@ public final class InvitationFiler {
             Optional<ItipMessage> answer = new RoomBooking(collections, people, user, now)
                     .decide(next, cancels ? next.blank() : incoming.message);
             answer.ifPresent(reply -> new Addressing(scheduler, people, user)
-                    .post(new Outbox(collections, change, user, now), reply, user.address()));
+                    .post(new Outbox(collections, change, user, now, scheduler.random()), reply, user.address()));
             if (!attends(next, user)) {
                 filed.ifPresent(each -> change.remove(each.calendar().id(), each.name()));
                 return;
@@ -205,14 +205,14 @@ public final class InvitationFiler {
     }
 
     /// Some clients answer by storing the event under its UID.
-    private static String newName(UserCollections collections, String uid) {
+    private String newName(UserCollections collections, String uid) {
         boolean usable = uid.matches("[\\w@.-]{1,200}")
                 && collections
                         .find(CollectionId.Type.CALENDAR.first())
                         .orElseThrow()
                         .item(uid + ".ics")
                         .isEmpty();
-        return (usable ? uid : UUID.randomUUID()) + ".ics";
+        return (usable ? uid : new UUID(scheduler.random().nextLong(), scheduler.random().nextLong())) + ".ics";
     }
 
     private static boolean attends(Meeting meeting, User user) {

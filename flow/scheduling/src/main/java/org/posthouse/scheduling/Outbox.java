@@ -1,5 +1,6 @@
 package org.posthouse.scheduling;
 
+import java.util.random.RandomGenerator;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.Duration;
@@ -45,6 +46,7 @@ public final class Outbox {
     private final CollectionChange change;
     private final User owner;
     private final Instant now;
+private final RandomGenerator random;
     private long next = -1;
     private long bytes;
 
@@ -68,11 +70,12 @@ public final class Outbox {
     /// @param filed as in [InvitationMailer.Letter]
     record Mailing(List<String> to, boolean filed) {}
 
-    public Outbox(UserCollections collections, CollectionChange change, User owner, Instant now) {
+    public Outbox(UserCollections collections, CollectionChange change, User owner, Instant now, RandomGenerator random) {
         this.collections = collections;
         this.change = change;
         this.owner = owner;
         this.now = now;
+this.random = random;
     }
 
     /// Tells colleagues to ask what the owner shares with them.
@@ -87,7 +90,7 @@ public final class Outbox {
             begin();
         }
         var entry = new Entry(
-                UUID.randomUUID().toString(),
+                new UUID(random.nextLong(), random.nextLong()).toString(),
                 owner.virtualServer(),
                 now.toEpochMilli(),
                 from,

@@ -1,5 +1,6 @@
 package org.posthouse.jmap.web;
 
+import java.security.SecureRandom;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.helidon.webserver.http.HttpService;
@@ -139,7 +140,7 @@ public final class WebFixture implements AutoCloseable {
                 () -> People.of(cluster.image()),
                 new OneServer(),
                 new OutgoingInvitations(_ -> sending.submitter().get()),
-                InstantSource.system());
+                InstantSource.system(), Background.system(), new SecureRandom());
         dav = new Dav(user -> cluster.user(user).quotaBytes(), scheduler);
         authority = Authority.create(folder.resolve("ca"), "test");
         HttpServer pages = new HttpServer(

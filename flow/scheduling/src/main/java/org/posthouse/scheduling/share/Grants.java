@@ -1,6 +1,6 @@
 package org.posthouse.scheduling.share;
 
-import java.security.SecureRandom;
+import java.util.random.RandomGenerator;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -31,7 +31,7 @@ public record Grants(SortedMap<String, CalendarAccess> readers, String secret) {
     private static final Grants NONE = new Grants(Collections.emptySortedMap(), "");
     private static final RecordKind<Grants> KIND =
             RecordKind.ofUser("dav/grants/", RecordCodec.json(Grants.class), RecordLifetime.PERMANENT);
-    private static final SecureRandom RANDOM = new SecureRandom();
+    
 
     public static Grants of(UserCollections owner, String calendar) {
         return owner.records(KIND).get(key(calendar)).orElse(NONE);
@@ -65,10 +65,10 @@ public record Grants(SortedMap<String, CalendarAccess> readers, String secret) {
     }
 
     /// A link that exists stays.
-    public Grants published(boolean now) {
-        byte[] random = new byte[16];
-        RANDOM.nextBytes(random);
-        return new Grants(readers, !now ? "" : secret.isEmpty() ? HexFormat.of().formatHex(random) : secret);
+    public Grants published(boolean now, RandomGenerator random) {
+byte[] fresh = new byte[16];
+random.nextBytes(fresh);
+        return new Grants(readers, !now ? "" : secret.isEmpty() ? HexFormat.of().formatHex(fresh) : secret);
     }
 
     /// Replaces a calendar's, and tells the readers whose access changes.

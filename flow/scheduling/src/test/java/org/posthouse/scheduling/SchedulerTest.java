@@ -1,0 +1,307 @@
+package org.posthouse.scheduling;
+
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.mailstore.Action;
+import org.posthouse.delivery.Outgoing;
+import org.posthouse.delivery.senders.MessageSender;
+import java.util.ArrayDeque;
+import org.posthouse.cluster.change.AddressingCommand;
+import org.junit.jupiter.api.BeforeEach;
+import org.posthouse.calendars.CollectionId;
+import org.posthouse.delivery.intake.HandOver;
+import org.posthouse.jobs.Background;
+import org.posthouse.cluster.FirstPlan;
+import org.posthouse.calendars.CollectionChange;
+import org.posthouse.delivery.intake.DeliverySteps;
+import java.util.function.BiConsumer;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.calendars.StoredItem;
+import org.posthouse.calendars.format.TimeRange;
+import java.nio.file.Path;
+import java.util.Queue;
+import org.posthouse.replication.LocalLog;
+import java.util.Optional;
+import org.posthouse.cluster.change.UpdateRegistry;
+import org.posthouse.cluster.directory.SendRight;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.index.StoreMemory;
+import org.posthouse.calendars.UserCollections;
+import org.junit.jupiter.api.io.TempDir;
+import java.util.ArrayList;
+import org.posthouse.mailstore.StorageGroup;
+import org.junit.jupiter.api.Test;
+import java.util.Random;
+import org.posthouse.mailstore.StoreService;
+import java.util.TreeMap;
+import org.posthouse.mailstore.Gate;
+import org.junit.jupiter.api.AfterEach;
+import java.time.Instant;
+import org.posthouse.mailstore.StoreSettings;
+import org.posthouse.scheduling.itip.Meeting;
+import java.util.List;
+import java.time.Duration;
+import org.posthouse.cluster.coordinator.Coordinator;
+import java.io.IOException;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import org.posthouse.cluster.change.Change;
+import org.posthouse.cluster.change.Command;
+import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.mailstore.Attributes;
+import org.posthouse.scheduling.itip.Parts;
+
+/// Colleagues and a room in one store. Background work runs in the test's thread, after each change.
+class SchedulerTest implements ServerCalls.Transport, Background {
+    private static final String ANN = "ann@example.org";
+    private static final String BOB = "bob@example.org";
+    private static final String ROOM = "room@example.org";
+    private static final String EVE = "eve@far.example";
+    private static final String TENANT = "tenant@other.example";
+    private static final CollectionId CALENDAR = CollectionId.Type.CALENDAR.first();
+    private static final Instant NOW = Instant.parse("2027-01-01T00:00:00Z");
+
+    private final Queue<Runnable> work = new ArrayDeque<>();
+    private final List<InvitationMailer.Letter> letters = new ArrayList<>();
+    private ClusterImage image = ClusterImage.EMPTY;
+    private final CalendarScheduler scheduler =
+            new CalendarScheduler(() -> People.of(image), this, this::mail, () -> NOW, this, new Random(1));
+    private StoreMemory memory;
+    private StorageGroup group;
+    private MailStore store;
+    private int changes;
+    private int answersToLose;
+
+    @BeforeEach
+    void open(@TempDir Path folder) {
+        memory = new StoreMemory();
+        group = new StorageGroup(folder, memory, StoreSettings.defaults(), new Gate("n1.1"));
+        store = StoreService.openAlone(group, new LocalLog(group));
+        var storage = List.of(new FirstPlan.PlannedResource("storage", "storage-group", new TreeMap<>(), List.of()));
+        var nodes = List.of(new FirstPlan.PlannedNode("n1", "127.0.0.1", 1, 2, ""));
+        var servers = List.of(new FirstPlan.PlannedServer("vs1", storage));
+        run(new Command.CreateCluster(new FirstPlan("id", "test", nodes, servers, List.of("example.org", "other.example")).image(0)));
+        Stream.of(ANN, BOB, TENANT).forEach(user -> run(new Command.AddUser(user, "hash", Optional.of("vs1"), 0)));
+        run(new AddressingCommand.AddTeamMailbox(ROOM, Optional.of("vs1"), 0, "Lisbon", List.of(ANN), SendRight.AS));
+        run(UpdateRegistry.of("", BookingPolicy.TABLE.put(user(ROOM).storedAs(), new BookingPolicy(false, 365))));
+    }
+
+    @AfterEach
+    void close() {
+        group.close();
+        memory.close();
+    }
+
+    @Test
+    void anInvitationReachesAColleaguesCalendarAndAStrangerByMail() {
+        put(ANN, "lunch", event("lunch", 10, ANN, BOB, EVE));
+
+        assertThat(answerOf(BOB, BOB, "lunch")).isEqualTo("NEEDS-ACTION");
+        assertThat(notices(BOB)).isOne();
+        assertThat(letters).extracting(letter -> letter.to() + " " + letter.filed()).containsExactlyInAnyOrder("[" + BOB + "] true", "[" + EVE + "] false");
+    }
+
+    @Test
+    void aReplyChangesTheOrganizersEvent() {
+        put(ANN, "lunch", event("lunch", 10, ANN, BOB));
+        put(BOB, "lunch", event("lunch", 10, ANN, BOB).replace("NEEDS-ACTION", "ACCEPTED"));
+
+        assertThat(answerOf(BOB, ANN, "lunch")).isEqualTo("ACCEPTED");
+    }
+
+    @Test
+    void aMailedReplyCountsOnlyFromItsAttendee() throws IOException {
+        put(ANN, "lunch", event("lunch", 10, ANN, EVE));
+        String declines = event("lunch", 10, ANN, EVE).replace("NEEDS-ACTION", "DECLINED");
+
+        deliver("d1", "mallory@far.example", ANN, "REPLY", declines);
+        assertThat(answerOf(EVE, ANN, "lunch")).isEqualTo("NEEDS-ACTION");
+        deliver("d2", EVE, ANN, "REPLY", declines);
+        assertThat(answerOf(EVE, ANN, "lunch")).isEqualTo("DECLINED");
+    }
+
+    @Test
+    void deletingAnEventCancelsItForItsAttendees() {
+        put(ANN, "lunch", event("lunch", 10, ANN, BOB));
+        assertThat(Parts.isCancelled(meeting(BOB, "lunch").first())).isFalse();
+        remove(ANN, "lunch");
+
+        assertThat(Parts.isCancelled(meeting(BOB, "lunch").first())).isTrue();
+    }
+
+    @Test
+    void aRepeatedDeliveryIsFiledOnce() throws IOException {
+        deliver("d1", EVE, BOB, "REQUEST", event("talk", 10, EVE, BOB));
+        assertThat(answerOf(BOB, BOB, "talk")).isEqualTo("NEEDS-ACTION");
+        remove(BOB, "talk");
+        deliver("d1", EVE, BOB, "REQUEST", event("talk", 10, EVE, BOB));
+
+        assertThat(item(BOB, "talk")).isEmpty();
+        assertThat(notices(BOB)).isOne();
+    }
+
+    @Test
+    void anInvitationWhoseAnswerWasLostIsSentAgainAndFiledOnce() {
+        answersToLose = 1;
+        put(ANN, "lunch", event("lunch", 10, ANN, BOB));
+        assertThat(Outbox.ENTRIES.in(store, ANN).all()).hasSize(1);
+        scheduler.dispatcher().sweep(new ServerCalls.Server("vs1", store));
+        settle();
+
+        assertThat(Outbox.ENTRIES.in(store, ANN).all()).isEmpty();
+        assertThat(notices(BOB)).isOne();
+    }
+
+    @Test
+    void aRoomGoesToTheFirstWhoAsksUntilThatMeetingIsCancelled() {
+        put(ANN, "first", event("first", 10, ANN, ROOM));
+        put(BOB, "clash", event("clash", 10, BOB, ROOM));
+        put(BOB, "later", event("later", 11, BOB, ROOM));
+        assertThat(answerOf(ROOM, ANN, "first")).isEqualTo("ACCEPTED");
+        assertThat(answerOf(ROOM, BOB, "clash")).isEqualTo("DECLINED");
+        assertThat(answerOf(ROOM, BOB, "later")).isEqualTo("ACCEPTED");
+
+        remove(ANN, "first");
+        put(BOB, "again", event("again", 10, BOB, ROOM));
+        assertThat(answerOf(ROOM, BOB, "again")).isEqualTo("ACCEPTED");
+    }
+
+    @Test
+    void colleaguesSeeWhenSomebodyIsBusyButNotWhy() {
+        put(BOB, "dentist", event("dentist", 10, BOB));
+        TimeRange week = new TimeRange(NOW, NOW.plus(Duration.ofDays(7)));
+
+        assertThat(scheduler.availability().of(user(ANN), BOB, week).busy().orElseThrow().text())
+                .contains("20270104T100000Z/20270104T110000Z")
+                .doesNotContain("dentist");
+        assertThat(scheduler.availability().of(user(TENANT), BOB, week).busy()).isEmpty();
+    }
+
+    /// Returns an event of one hour on 4 January.
+    private static String event(String uid, int hour, String organizer, String... attendees) {
+        String invited = Stream.of(attendees).map(each -> "ATTENDEE;PARTSTAT=NEEDS-ACTION:mailto:" + each + "\n").collect(Collectors.joining());
+        return """
+            BEGIN:VCALENDAR
+            VERSION:2.0
+            PRODID:test
+            BEGIN:VEVENT
+            UID:%1$s
+            SUMMARY:%1$s
+            DTSTAMP:20270101T000000Z
+            DTSTART:20270104T%2$d0000Z
+            DTEND:20270104T%3$d0000Z
+            ORGANIZER:mailto:%4$s
+            %5$sEND:VEVENT
+            END:VCALENDAR
+            """.formatted(uid, hour, hour + 1, organizer, invited).replace("\n", "\r\n");
+    }
+
+    private void put(String user, String uid, String text) {
+        String name = uid + ".ics";
+        change(user, (edit, change) -> change.put(CALENDAR, name, edit.schedule(CALENDAR, name, item(user, uid), Filed.item(text, NOW), false)));
+    }
+
+    private void remove(String user, String uid) {
+        change(user, (edit, change) -> {
+            edit.withdraw(CALENDAR, uid + ".ics", item(user, uid).orElseThrow(), true);
+            change.remove(CALENDAR, uid + ".ics");
+        });
+    }
+
+    private void change(String user, BiConsumer<CalendarEdit, CollectionChange> client) {
+        UserCollections collections = collections(user);
+        int _ = collections.change("change " + changes++, change -> {
+            client.accept(new CalendarEdit(scheduler, collections, change, user(user), user(user)), change);
+            return 0;
+        });
+        scheduler.dispatcher().wake(user(user));
+        settle();
+    }
+
+    private void deliver(String id, String author, String to, String method, String event) throws IOException {
+        byte[] text = ("Content-Type: text/calendar; method=" + method + "\r\n\r\n" + event).getBytes(UTF_8);
+        Attributes verified = Attributes.NONE.with(MessageSender.AUTHORS, author).with(MessageSender.VERIFIED);
+        var message = new HandOver.Message(id, "vs1", author, List.of(to), new Action.Stamp(1, 0), text.length, verified, out -> out.write(text));
+        var steps = new DeliverySteps(Outgoing.NONE, () -> List.of(new IncomingInvitations(scheduler.filer())));
+        assertThat(HandOver.to(store, steps, Optional.empty(), message).orElseThrow().positive()).isTrue();
+        settle();
+    }
+
+    private void settle() {
+        for (int round = 0; round < 100 && !work.isEmpty(); round++) {
+            work.remove().run();
+        }
+        assertThat(work).isEmpty();
+    }
+
+    private UserCollections collections(String user) {
+        return UserCollections.open(store, user, scheduler.clock());
+    }
+
+    private Optional<StoredItem> item(String user, String uid) {
+        return collections(user).find(CALENDAR).orElseThrow().item(uid + ".ics");
+    }
+
+    private Meeting meeting(String user, String uid) {
+        return Meeting.parse(item(user, uid).orElseThrow().text(), scheduler.people()::identity);
+    }
+
+    private String answerOf(String attendee, String inCalendarOf, String uid) {
+        Meeting meeting = meeting(inCalendarOf, uid);
+        return Parts.status(meeting.attendee(meeting.first(), attendee).orElseThrow());
+    }
+
+    private int notices(String user) {
+        return new ScheduleInbox(collections(user)).list(TimeRange.ALWAYS).size();
+    }
+
+    private User user(String address) {
+        return image.directory().users().get(address);
+    }
+
+    private void run(Command command) {
+        var decision = Coordinator.decide(image, command, 0);
+        assertThat(decision.reply().accepted()).as(decision.reply().message()).isTrue();
+        image = image.apply(new Change(image.version(), 0, decision.events())).image();
+    }
+
+    private List<String> mail(ServerCalls.Server server, InvitationMailer.Letter letter) {
+        letters.add(letter);
+        return List.of();
+    }
+
+    @Override
+    public byte[] send(String server, byte[] message) {
+        byte[] answer = scheduler.calls().serve(new ServerCalls.Server(server, store), message);
+        if (answersToLose-- > 0) {
+            throw new StoreException(StoreException.Kind.UNKNOWN, "the answer is lost");
+        }
+        return answer;
+    }
+
+    @Override
+    public Optional<MailStore> owned(String server) {
+        return Optional.of(store);
+    }
+
+    @Override
+    public void start(String name, Runnable task) {
+        work.add(task);
+    }
+
+    @Override
+    public void startHeavy(String name, Runnable task) {
+        work.add(task);
+    }
+
+    @Override
+    public long nanos() {
+        return 0;
+    }
+
+    @Override
+    public void sleep(Duration time) {
+        throw new AssertionError("scheduling does not sleep");
+    }
+}
