@@ -4,6 +4,8 @@
   <parent><groupId>org.posthouse</groupId><artifactId>posthouse</artifactId><version>0.3.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>smtp</artifactId>
   <dependencies>
+    <dependency><groupId>org.posthouse</groupId><artifactId>jobs</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>backup</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>feature</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>cluster</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>dns</artifactId></dependency>

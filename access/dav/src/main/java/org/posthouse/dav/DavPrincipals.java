@@ -137,7 +137,12 @@ final class DavPrincipals {
                     call.collections(),
                     Grants.ALL,
                     change,
-                    new Outbox(call.collections(), change, call.account().orElseThrow(), call.now(), call.scheduler().random()));
+                    new Outbox(
+                            call.collections(),
+                            change,
+                            call.account().orElseThrow(),
+                            call.now(),
+                            call.scheduler().random()));
             return 200;
         });
     }

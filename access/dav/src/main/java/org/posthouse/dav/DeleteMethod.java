@@ -34,7 +34,12 @@ final class DeleteMethod {
                     call.collections(),
                     collection.name(),
                     change,
-                    new Outbox(call.collections(), change, owner, call.now(), call.scheduler().random())));
+                    new Outbox(
+                            call.collections(),
+                            change,
+                            owner,
+                            call.now(),
+                            call.scheduler().random())));
             return 204;
         });
         scheduling.ifPresent(_ -> SharedView.removeAlarms(call.collections(), collection.id()));

@@ -106,13 +106,23 @@ final class PostMethod {
             Grants changed =
                     switch (request.name().getLocalPart()) {
                         case "share" -> shared(call, grants, request);
-                        case "publish-calendar" -> grants.published(true, call.scheduler().random());
-                        case "unpublish-calendar" -> grants.published(false, call.scheduler().random());
+                        case "publish-calendar" ->
+                            grants.published(true, call.scheduler().random());
+                        case "unpublish-calendar" ->
+                            grants.published(false, call.scheduler().random());
                         default ->
                             throw new DavException(400, "expected share, publish-calendar or unpublish-calendar");
                     };
             changed.store(
-                    call.collections(), path.name(), change, new Outbox(call.collections(), change, owner, call.now(), call.scheduler().random()));
+                    call.collections(),
+                    path.name(),
+                    change,
+                    new Outbox(
+                            call.collections(),
+                            change,
+                            owner,
+                            call.now(),
+                            call.scheduler().random()));
             return 200;
         }));
     }

@@ -1,7 +1,5 @@
 package org.posthouse.dav;
 
-import org.posthouse.jobs.Background;
-import java.security.SecureRandom;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Registry;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.jobs.Background;
 import org.posthouse.mailstore.Gate;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreService;
@@ -62,7 +62,10 @@ abstract class DavFixture {
                             listsPeople ? "domain" : "off",
                             ClusterImage.CALENDARS_LEVEL - (upgraded ? 0 : 1)),
                     null,
-                    null, () -> now, Background.system(), new SecureRandom()));
+                    null,
+                    () -> now,
+                    Background.system(),
+                    new SecureRandom()));
 
     @BeforeAll
     static void open(@TempDir Path folder) throws IOException {

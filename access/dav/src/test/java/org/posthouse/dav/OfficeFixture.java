@@ -1,13 +1,12 @@
 package org.posthouse.dav;
 
-import org.posthouse.jobs.Background;
-import java.security.SecureRandom;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,6 +41,7 @@ import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.coordinator.Coordinator;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.SendRight;
+import org.posthouse.jobs.Background;
 import org.posthouse.mail.Headers;
 import org.posthouse.mailstore.Gate;
 import org.posthouse.mailstore.MailStore;
@@ -87,7 +87,10 @@ abstract class OfficeFixture implements ServerCalls.Transport {
     final CalendarScheduler scheduler = new CalendarScheduler(
             () -> new People(image.directory(), image.registry(), "domain", ClusterImage.FEATURE_LEVEL),
             this,
-            this::submit, () -> now, Background.system(), new SecureRandom());
+            this::submit,
+            () -> now,
+            Background.system(),
+            new SecureRandom());
     private final Dav dav = new Dav(_ -> 0, scheduler);
 
     @BeforeAll

@@ -29,6 +29,7 @@ import org.posthouse.managesieve.ManageSieveServer;
 import org.posthouse.nntp.NewsServer;
 import org.posthouse.pop3.Pop3Server;
 import org.posthouse.session.SessionServer;
+import org.posthouse.smtp.DmarcRow;
 import org.posthouse.smtp.IncomingChecks;
 import org.posthouse.smtp.RelayAccess;
 import org.posthouse.smtp.RemoteReception;
@@ -90,7 +91,8 @@ public final class FrontEnd implements AutoCloseable {
         this.https = new HttpsPort(Optional.ofNullable(mailPorts.remove(Port.HTTPS)), this::listen);
         this.doors = new Doors(mailPorts, this::listen);
         this.locator = new Locator(links::standing, Locator.Limits.DEFAULT, System::nanoTime);
-        IncomingClient policies = new IncomingClient(locator, routes, links::standing);
+
+        IncomingClient policies = new IncomingClient(locator);
         this.http = HttpRelay.ofFrontEnd(links::standing, doors::areShut)
                 .with(new JmapRelay(
                                 links::standing,
@@ -117,7 +119,12 @@ public final class FrontEnd implements AutoCloseable {
                 SmtpServer.Surroundings.real(),
                 settings.imap().access().sasl());
         this.spools = new SpoolSpace(settings.spoolFolder(), SpoolSpace.Limits.DEFAULT);
-        this.incoming = new IncomingChecks(policies, spools, TrustedClock.system());
+        this.incoming = IncomingChecks.ofFrontEnd(
+                policies,
+                links::standing,
+                row -> routes.owner(row.virtualServer()).ifPresent(owner -> DmarcRow.NOTICE.send(owner, row)),
+                spools,
+                TrustedClock.system());
         smtp.checks(incoming);
         smtp.relayAccess(RelayAccess.behind(settings.balancers()));
         this.reception = new RemoteReception(locator, routes, spools, settings.smtpPatience());

@@ -2,30 +2,23 @@ package org.posthouse.frontend;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
-import org.posthouse.link.Link;
-import org.posthouse.smtp.IncomingChecks;
 import org.posthouse.smtp.IncomingPolicy;
-import org.posthouse.smtp.IncomingService;
+import org.posthouse.smtp.PolicySource;
 
-/// The cluster as a front end's checks of incoming mail reach it. While mail comes, one session a second asks any
+/// A front end's copy of the policy for incoming mail. While mail comes, one session a second asks any
 /// node for the policy; the newest that was heard holds, also while no node answers.
-final class IncomingClient implements IncomingChecks.Cluster {
+final class IncomingClient implements PolicySource {
     private static final Duration FRESH = Duration.ofSeconds(1);
 
     private final Locator locator;
-    private final Routes routes;
-    private final Supplier<List<Link>> nodes;
+
     private final AtomicReference<IncomingPolicy> newest = new AtomicReference<>();
     private final AtomicLong askedAt = new AtomicLong(System.nanoTime());
 
-    IncomingClient(Locator locator, Routes routes, Supplier<List<Link>> nodes) {
+    IncomingClient(Locator locator) {
         this.locator = locator;
-        this.routes = routes;
-        this.nodes = nodes;
     }
 
     @Override
@@ -65,15 +58,5 @@ final class IncomingClient implements IncomingChecks.Cluster {
     private void learn(Duration deadline) throws IOException {
         IncomingPolicy told = locator.incomingPolicy(deadline);
         newest.updateAndGet(known -> (known == null || told.version() >= known.version()) ? told : known);
-    }
-
-    @Override
-    public List<Link> nodes() {
-        return nodes.get();
-    }
-
-    @Override
-    public void count(String virtualServer, String domain, String row) {
-        routes.owner(virtualServer).ifPresent(owner -> IncomingService.count(owner, virtualServer, domain, row));
     }
 }

@@ -43,7 +43,7 @@ public final class BlockListHealth {
     private void refresh() {
         IncomingPolicy policy;
         try {
-            policy = checks.use(checks.cluster.pollPolicy());
+            policy = checks.use(checks.policies.pollPolicy());
         } catch (IOException _) {
             return; // No node is reachable yet, which the links log.
         }

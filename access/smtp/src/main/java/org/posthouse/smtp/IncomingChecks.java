@@ -7,7 +7,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.posthouse.cluster.MailSettings;
 import org.posthouse.delivery.SpoolSpace;
 import org.posthouse.dns.DnsClient;
@@ -22,35 +25,8 @@ public final class IncomingChecks {
     private static final int CLIENTS_MAX = 50_000;
     private static final int LARGE_HEADERS_BYTES_MAX = 32 << 20;
 
-    /// What they need of the cluster.
-    public interface Cluster {
-        /// As it is now.
-        ///
-        /// @throws IOException if it has not been learned yet
-        IncomingPolicy policy() throws IOException;
-
-        /// The same for background work, which must not make sessions skip a refresh of their own.
-        default IncomingPolicy pollPolicy() throws IOException {
-            return policy();
-        }
-
-        /// The same for callers that can do without: [IncomingPolicy#NONE] if it cannot be learned soon.
-        default IncomingPolicy policyOrNone() {
-            try {
-                return policy();
-            } catch (IOException _) {
-                return IncomingPolicy.NONE;
-            }
-        }
-
-        /// The links that stand to nodes.
-        List<Link> nodes();
-
-        /// Counts a row of a domain's DMARC report at a virtual server's owner; never waits.
-        void count(String virtualServer, String domain, String row);
-    }
-
-    final Cluster cluster;
+    final PolicySource policies;
+    final Consumer<DmarcRow> tally;
     final SpoolSpace spools;
     final InstantSource clock;
     final BlockLists blockLists = new BlockLists();
@@ -60,21 +36,36 @@ public final class IncomingChecks {
     private volatile String nameServers = "none";
     final MailDns dns = new DnsClient(() -> DnsClient.servers(nameServers), DNS_PATIENCE);
 
+    private final Supplier<List<Link>> nodes;
     private final Optional<Greylist> greylist;
     private final Map<String, Integer> messages = new HashMap<>();
     private long minute;
 
-    /// Of a front end.
-    public IncomingChecks(Cluster cluster, SpoolSpace spools, InstantSource clock) {
-        this(cluster, spools, clock, Optional.empty());
-    }
-
-    /// @param greylist of this process, if it is a node
-    IncomingChecks(Cluster cluster, SpoolSpace spools, InstantSource clock, Optional<Greylist> greylist) {
-        this.cluster = cluster;
+    /// @param nodes returns the links to the nodes that are up
+    /// @param tally has a row counted at its virtual server's owner, and never waits
+    /// @param greylist empty on a front end, which keeps none
+    IncomingChecks(
+            PolicySource policies,
+            Supplier<List<Link>> nodes,
+            Consumer<DmarcRow> tally,
+            SpoolSpace spools,
+            InstantSource clock,
+            Optional<Greylist> greylist) {
+        this.policies = policies;
+        this.nodes = nodes;
+        this.tally = tally;
         this.spools = spools;
         this.clock = clock;
         this.greylist = greylist;
+    }
+
+    public static IncomingChecks ofFrontEnd(
+            PolicySource policies,
+            Supplier<List<Link>> nodes,
+            Consumer<DmarcRow> tally,
+            SpoolSpace spools,
+            InstantSource clock) {
+        return new IncomingChecks(policies, nodes, tally, spools, clock, Optional.empty());
     }
 
     Screening begin(IncomingPolicy policy, Verdicts.Client client, String hostName) {
@@ -100,14 +91,31 @@ public final class IncomingChecks {
     /// A sender passes if any node lets it, or if none answers. Then all are told, so that one that was restarted
     /// learns it.
     boolean passesGreylist(Greylist.Attempt attempt) {
-        boolean passes = greylist.filter(own -> own.passes(attempt, clock.instant()))
-                        .isPresent()
-                || IncomingService.askGreylists(cluster.nodes(), attempt).orElse(greylist.isEmpty());
+        boolean passes =
+                greylist.filter(own -> own.passes(attempt, clock.instant())).isPresent()
+                        || askGreylists(attempt).orElse(greylist.isEmpty());
         if (passes) {
             Greylist.Attempt passed = new Greylist.Attempt(attempt.origin(), attempt.triplet(), 0);
             greylist.ifPresent(own -> own.passes(passed, clock.instant()));
-            IncomingService.tellGreylists(cluster.nodes(), passed);
+            nodes.get().forEach(node -> IncomingService.PASSED.send(node, passed));
         }
         return passes;
+    }
+
+    /// Asks all nodes at once whether any lets a sender pass; empty if none answers.
+    private Optional<Boolean> askGreylists(Greylist.Attempt attempt) {
+        List<CompletableFuture<Optional<Boolean>>> answers = nodes.get().stream()
+                .map(node ->
+                        CompletableFuture.supplyAsync(() -> askGreylist(node, attempt), Thread::startVirtualThread))
+                .toList();
+        return answers.stream().flatMap(answer -> answer.join().stream()).reduce(Boolean::logicalOr);
+    }
+
+    private static Optional<Boolean> askGreylist(Link node, Greylist.Attempt attempt) {
+        try {
+            return Optional.of(IncomingService.PASSES.ask(node, attempt));
+        } catch (IOException _) {
+            return Optional.empty();
+        }
     }
 }

@@ -1,9 +1,5 @@
 package org.posthouse.smtp;
 
-import org.posthouse.link.call.CallRefusedException;
-import org.posthouse.delivery.intake.RoomCheck;
-import org.posthouse.link.call.LinkCall;
-import org.posthouse.delivery.intake.HeardAnswers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -22,8 +18,12 @@ import org.posthouse.delivery.Spool;
 import org.posthouse.delivery.SpoolSpace;
 import org.posthouse.delivery.intake.DeliverService;
 import org.posthouse.delivery.intake.HandOver;
+import org.posthouse.delivery.intake.HeardAnswers;
+import org.posthouse.delivery.intake.RoomCheck;
 import org.posthouse.link.Link;
 import org.posthouse.link.Opening;
+import org.posthouse.link.call.CallRefusedException;
+import org.posthouse.link.call.LinkCall;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.session.OwnerWait;
@@ -78,7 +78,9 @@ public final class RemoteReception extends DirectoryReception implements AutoClo
     private void report(String virtualServer, List<Action.Answered> answers) throws IOException {
         Link owner = owners.owner(virtualServer)
                 .orElseThrow(() -> new IOException("no owner of " + virtualServer + " is known"));
-        var _ = HeardAnswers.CALL.within(min(patience.attempt(), REPORT_WITHIN)).ask(owner, new HeardAnswers(virtualServer, answers));
+        var _ = HeardAnswers.CALL
+                .within(min(patience.attempt(), REPORT_WITHIN))
+                .ask(owner, new HeardAnswers(virtualServer, answers));
     }
 
     /// Tells owners what clients have heard last; the links must still stand.
@@ -123,15 +125,18 @@ public final class RemoteReception extends DirectoryReception implements AutoClo
         RoomCheck check = new RoomCheck(local.virtualServer(), local.users(), declaredSize, "", true);
         // Owners of earlier releases know no questions about mail that leaves: then nobody takes any.
         LinkCall<RoomCheck, RoomCheck.Room> call = stays ? RoomCheck.RECIPIENT : RoomCheck.OUTGOING;
-AskingDeadline asking = new AskingDeadline(patience.pauseMax().dividedBy(4));
+        AskingDeadline asking = new AskingDeadline(patience.pauseMax().dividedBy(4));
         return repeat(local.virtualServer(), patience.recipient(), "a recipient", () -> false, (owner, wait, left) -> {
                     Duration deadline = min(asking.next(), min(patience.attempt(), left));
                     try {
-                        RoomCheck.Room room = call.within(deadline).ask(owner, check, Map.of(), stream -> wait.use(owner, stream));
+                        RoomCheck.Room room =
+                                call.within(deadline).ask(owner, check, Map.of(), stream -> wait.use(owner, stream));
                         if (room.unlimited()) {
                             unlimited.note(owner, local);
                         }
-                        return Optional.of(room.refusal().<RecipientAnswer>map(RecipientAnswer.Refused::new).orElse(accepted));
+                        return Optional.of(room.refusal()
+                                .<RecipientAnswer>map(RecipientAnswer.Refused::new)
+                                .orElse(accepted));
                     } catch (CallRefusedException e) {
                         LOG.debug("{} replied for {}: {}", owner.peer(), local.virtualServer(), e.getMessage());
                         return Optional.empty();
@@ -143,7 +148,7 @@ AskingDeadline asking = new AskingDeadline(patience.pauseMax().dividedBy(4));
     }
 
     @Override
-public MessageSink begin(Envelope envelope) {
+    public MessageSink begin(Envelope envelope) {
         // The sender's virtual server takes in what is for several, for it is the one to be told if some fail.
         // It also counts what the account sends.
         String sender = envelope.attributes().get(Attributes.ACCOUNT).orElse(envelope.sender());
@@ -175,8 +180,6 @@ public MessageSink begin(Envelope envelope) {
                         })
                 .orElse(Answer.TRY_LATER);
     }
-
-    
 
     /// Tries at the owner, and at the next one, until there is a result or the time is over. Not for a client that has
     /// left: it sends the message again, and might have its answer to that one first.

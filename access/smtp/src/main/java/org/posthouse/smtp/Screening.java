@@ -196,8 +196,8 @@ final class Screening {
             verdicts.dmarc()
                     .record()
                     .filter(record -> !record.reportAddresses().isEmpty())
-                    .ifPresent(record ->
-                            checks.cluster.count(virtualServer, record.domain(), AggregateReport.Row.key(verdicts)));
+                    .ifPresent(record -> checks.tally.accept(
+                            new DmarcRow(virtualServer, record.domain(), AggregateReport.Row.key(verdicts))));
         }
     }
 

@@ -235,8 +235,8 @@ final class SmtpSession {
     /// @throws IOException if there is none yet, and the client may be another server
     void refreshPolicy() throws IOException {
         if (server.checks().isPresent()) {
-            IncomingChecks.Cluster cluster = server.checks().get().cluster;
-            policy = role == SmtpRole.RECEIVING ? cluster.policy() : cluster.policyOrNone();
+            PolicySource policies = server.checks().get().policies;
+            policy = role == SmtpRole.RECEIVING ? policies.policy() : policies.policyOrNone();
         }
     }
 
@@ -281,7 +281,7 @@ final class SmtpSession {
     void hello(String name, boolean withExtensions) {
         helloName = name;
         extended = withExtensions;
-        server.checks().ifPresent(checks -> policy = checks.cluster.policyOrNone());
+        server.checks().ifPresent(checks -> policy = checks.policies.policyOrNone());
         transaction = null;
     }
 

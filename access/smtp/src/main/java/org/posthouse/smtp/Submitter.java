@@ -101,7 +101,7 @@ public final class Submitter {
     }
 
     public long sizeBytesMax() {
-        return checks.map(known -> known.cluster.policyOrNone())
+        return checks.map(known -> known.policies.policyOrNone())
                 .orElse(IncomingPolicy.NONE)
                 .messageBytesMax(options.sizeBytesMax());
     }

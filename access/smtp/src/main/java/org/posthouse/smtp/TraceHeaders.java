@@ -52,7 +52,7 @@ final class TraceHeaders {
 
     private static boolean hidesUsers(IncomingChecks checks) {
         try {
-            return checks.cluster.policy().get(MailSettings.HIDE_CLIENT_ADDRESS);
+            return checks.policies.policy().get(MailSettings.HIDE_CLIENT_ADDRESS);
         } catch (IOException _) {
             return true; // the access log has the address in any case
         }

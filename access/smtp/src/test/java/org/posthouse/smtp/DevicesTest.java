@@ -20,7 +20,6 @@ import org.posthouse.cluster.MailSettings;
 import org.posthouse.cluster.ServicePorts;
 import org.posthouse.delivery.Answer;
 import org.posthouse.delivery.SpoolSpace;
-import org.posthouse.link.Link;
 import org.posthouse.mailauth.DkimKey;
 import org.posthouse.mailauth.DkimSigner;
 import org.posthouse.mailstore.Attributes;
@@ -28,7 +27,7 @@ import org.posthouse.wire.Balancers;
 
 /// Relay networks, names without a domain, resent mail and the size limit. `~` ends a line.
 @Timeout(60)
-class DevicesTest implements IncomingChecks.Cluster {
+class DevicesTest {
     private final Map<String, String> settings =
             new ConcurrentHashMap<>(Map.of("name-servers", "none", "resending", ""));
     private final RecordingReception reception = new RecordingReception();
@@ -36,23 +35,14 @@ class DevicesTest implements IncomingChecks.Cluster {
     @TempDir
     Path folder;
 
-    @Override
-    public IncomingPolicy policy() {
-        return new IncomingPolicy(settings);
-    }
-
-    @Override
-    public List<Link> nodes() {
-        return List.of();
-    }
-
-    @Override
-    public void count(String virtualServer, String domain, String row) {}
-
     /// Returns the first refusal, or the reply to the message.
     private String send(boolean login, String to, String header) throws IOException {
-        var checks =
-                new IncomingChecks(this, new SpoolSpace(folder, SpoolSpace.Limits.DEFAULT), InstantSource.system());
+        var checks = IncomingChecks.ofFrontEnd(
+                () -> new IncomingPolicy(settings),
+                List::of,
+                _ -> {},
+                new SpoolSpace(folder, SpoolSpace.Limits.DEFAULT),
+                InstantSource.system());
         try (TestServer server = TestServer.of(login ? SmtpRole.SUBMISSION : SmtpRole.RECEIVING, reception)
                         .checking(checks);
                 SmtpClient client = server.connect()) {
@@ -90,9 +80,9 @@ class DevicesTest implements IncomingChecks.Cluster {
         Files.writeString(folder.resolve("route"), "Iface\tDestination\tGateway\neth0\t00000000\t0100000A\t0003\n");
         Files.writeString(folder.resolve("ipv6_route"), "0 00 0 00 fd000000000000000000000000000001 0\n");
         RelayAccess access = new RelayAccess(Balancers.of(List.of("10.0.0.3")), folder);
-        assertThat(access.allows(policy(), InetAddress.ofLiteral(client), "printer"))
+        assertThat(access.allows(new IncomingPolicy(settings), InetAddress.ofLiteral(client), "printer"))
                 .isEqualTo(allowed);
-        assertThat(access.allows(policy(), InetAddress.ofLiteral(client), ServicePorts.PROBE_HELO))
+        assertThat(access.allows(new IncomingPolicy(settings), InetAddress.ofLiteral(client), ServicePorts.PROBE_HELO))
                 .isFalse();
     }
 

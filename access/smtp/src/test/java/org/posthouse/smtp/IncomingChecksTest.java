@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -21,7 +22,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.posthouse.delivery.Answer;
 import org.posthouse.delivery.SpoolSpace;
 import org.posthouse.delivery.senders.MessageSender;
-import org.posthouse.link.Link;
 import org.posthouse.mailauth.DkimKey;
 import org.posthouse.mailauth.DkimSigner;
 import org.posthouse.mailauth.MessageHashes;
@@ -49,24 +49,14 @@ class IncomingChecksTest {
         names = new ScriptedNames();
         policy.put("name-servers", "127.0.0.1:" + names.address().getPort());
         spools = new SpoolSpace(folder, new SpoolSpace.Limits(1000, 10_000, 400_000));
-        IncomingChecks.Cluster cluster = new IncomingChecks.Cluster() {
-            @Override
-            public IncomingPolicy policy() {
-                return IncomingPolicy.parse(new IncomingPolicy(policy).text());
-            }
-
-            @Override
-            public List<Link> nodes() {
-                return List.of();
-            }
-
-            @Override
-            public void count(String virtualServer, String domain, String row) {
-                counted.add(virtualServer + " " + domain + " " + row);
-            }
-        };
-        server = TestServer.of(SmtpRole.RECEIVING, reception)
-                .checking(new IncomingService(cluster, () -> now).checks(spools));
+        var checks = new IncomingChecks(
+                () -> IncomingPolicy.parse(new IncomingPolicy(policy).text()),
+                List::of,
+                row -> counted.add(row.virtualServer() + " " + row.domain() + " " + row.row()),
+                spools,
+                () -> now,
+                Optional.of(new Greylist()));
+        server = TestServer.of(SmtpRole.RECEIVING, reception).checking(checks);
         client = server.connect().say("HELO mx.far.example").expect("250");
     }
 

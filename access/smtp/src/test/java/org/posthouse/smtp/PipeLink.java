@@ -1,7 +1,5 @@
 package org.posthouse.smtp;
 
-import org.posthouse.feature.Feature;
-import org.posthouse.link.LinkServices;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -12,7 +10,9 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
+import org.posthouse.feature.Feature;
 import org.posthouse.link.Link;
+import org.posthouse.link.LinkServices;
 import org.posthouse.link.LinkStream;
 import org.posthouse.link.Opening;
 import org.posthouse.link.PeerCertificate;

@@ -308,8 +308,7 @@ class RemoteReceptionTest {
 
     @Test
     void aFrontEndOfAnEarlierReleaseHearsNothingOfQuotas() throws IOException {
-        Opening question =
-                new Opening("recipient", new TreeMap<>(Map.of("virtual-server", "vs1", "size", "0")));
+        Opening question = new Opening("recipient", new TreeMap<>(Map.of("virtual-server", "vs1", "size", "0")));
         assertThat(n1.call(question, "ann@example.org".getBytes(UTF_8), LONG))
                 .asString(UTF_8)
                 .isEqualTo("ok");

@@ -31,7 +31,6 @@ import org.posthouse.delivery.AddressBook;
 import org.posthouse.delivery.ClusterOutgoing;
 import org.posthouse.delivery.DeliveryFeature;
 import org.posthouse.delivery.NodeAddressBook;
-import org.posthouse.delivery.Quotas;
 import org.posthouse.delivery.SpoolSpace;
 import org.posthouse.delivery.UserUpkeep;
 import org.posthouse.delivery.engines.ContentScanners;
@@ -120,6 +119,7 @@ import org.posthouse.smtp.SmtpType;
 import org.posthouse.transport.DirectMail;
 import org.posthouse.transport.Probe;
 import org.posthouse.transport.Ways;
+import org.posthouse.transport.node.NameServers;
 import org.posthouse.transport.node.NodeEgress;
 import org.posthouse.transport.node.NodeWays;
 import org.posthouse.transport.node.OutgoingWay;
@@ -251,8 +251,10 @@ public final class NodeProcess {
         features.add(new FolderCalls(node, stores));
         features.add(new ScriptCalls(node));
         Directory directory = directory(hashes, providers, imports.logins(), redirects(secrets, way, egress));
-        IncomingService incoming =
-                new IncomingService(new NodeIncoming(setup.trial(), cluster, transports), TrustedClock.system());
+        IncomingService incoming = features.add(new IncomingService(
+                node, setup.trial().isPresent(), image -> NameServers.setting(image, setup.trial()), row -> transports
+                        .join()
+                        .countDmarc(row.virtualServer(), row.domain(), row.row())));
         TlsIdentity shown = TlsIdentity.in(tls);
         SpoolSpace spools = new SpoolSpace(own.resolve("spool"), SpoolSpace.Limits.DEFAULT);
         LoginGuard guard = mailLogins(directory, access);
@@ -277,15 +279,15 @@ public final class NodeProcess {
         transports.complete(transport);
         features.add(new SieveRules(node, steps.outgoing(), book));
         features.add(new VacationReplies(node, steps.outgoing()));
-features.add(new DeliverService(name -> smtp.store(name, transport.serves(name)), this::quota, steps));
+        features.add(new DeliverService(name -> smtp.store(name, transport.serves(name)), this::quota, steps));
         PeerIdentity identity = PeerIdentity.load(tls);
         NodeFeeds feeds = new NodeFeeds(node, secrets, egress.hosts(), scanners);
         features.add(new NewsType(node, clients, book, stores, feeds));
         Audit audit = AuditService.log(node);
         NodeAccess signIns = new NodeAccess(node, audit, directory, secrets, access);
         WebType web = web(clients, signIns.access().web());
-        services(directory, guard, transport);
-        incoming.register(services);
+        services(directory, guard);
+
         features.add(new ProbeCall(node, setup, listen(), egress, signing));
         more.apply(node).forEach(features::add);
         features.add(new ComplianceFeature(node, imap::texts));
@@ -428,14 +430,14 @@ features.add(new DeliverService(name -> smtp.store(name, transport.serves(name))
                 node, name -> smtp.store(name, false).map(DeliverService.Served::store), scanners::forDelivery, steps);
     }
 
-    private void services(Directory directory, LoginGuard guard, TransportType transport) {
+    private void services(Directory directory, LoginGuard guard) {
         features.add(new DirectoryService(directory, guard));
         features.add(new PasswordService(node, guard));
         features.add(new UserUpkeep(node));
         users = features.add(new UsageService(node, guard));
         features.add(trace);
         clock.register(services);
-        
+
         Renewal.offer(setup.authority(), this::notRenewed, node.clock()).register(services);
 
         services.register(

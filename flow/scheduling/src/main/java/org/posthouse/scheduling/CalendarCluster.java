@@ -1,7 +1,5 @@
 package org.posthouse.scheduling;
 
-import org.posthouse.jobs.Background;
-import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.posthouse.cluster.WebResource;
@@ -21,7 +19,9 @@ public record CalendarCluster(LocalNode node, ClusterStores stores) implements S
                 () -> People.of(node.image()),
                 new CalendarCluster(node, stores),
                 mailer,
-                node.clock().stamps(), node.background(), node.random());
+                node.clock().stamps(),
+                node.background(),
+                node.random());
         stores.register(
                 TOPIC,
                 server -> (store, in, out) ->

@@ -45,9 +45,9 @@ public final class CalendarEdit {
         this.now = scheduler.clock().instant();
         addressing = new Addressing(scheduler, people, owner);
         outbox = new Outbox(collections, change, owner, now, scheduler.random());
-}
+    }
 
-/// Whether an item can concern anybody else. It spares most items the rest of this class.
+    /// Whether an item can concern anybody else. It spares most items the rest of this class.
     public static boolean mayBeMeeting(String text) {
         String line = "\nORGANIZER";
         for (int at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) {

@@ -1,13 +1,13 @@
 package org.posthouse.scheduling;
 
-import org.posthouse.jobs.Background;
-import java.util.random.RandomGenerator;
 import java.time.InstantSource;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Registry;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.jobs.Background;
 import org.posthouse.scheduling.share.CalendarLinks;
 import org.posthouse.scheduling.share.SharedCalendars;
 
@@ -18,7 +18,7 @@ import org.posthouse.scheduling.share.SharedCalendars;
 public final class CalendarScheduler {
     private final Supplier<People> people;
     private final InstantSource clock;
-private final RandomGenerator random;
+    private final RandomGenerator random;
     private final ServerCalls calls;
     private final Dispatcher dispatcher;
     private final InvitationFiler filer;
@@ -27,10 +27,15 @@ private final RandomGenerator random;
     private final CalendarLinks links;
 
     public CalendarScheduler(
-            Supplier<People> people, ServerCalls.Transport transport, InvitationMailer mailer, InstantSource clock, Background background, RandomGenerator random) {
+            Supplier<People> people,
+            ServerCalls.Transport transport,
+            InvitationMailer mailer,
+            InstantSource clock,
+            Background background,
+            RandomGenerator random) {
         this.people = people;
         this.clock = clock;
-this.random = random;
+        this.random = random;
         calls = new ServerCalls(transport);
         dispatcher = new Dispatcher(this, mailer, background);
         filer = new InvitationFiler(this);
@@ -42,8 +47,7 @@ this.random = random;
     /// Returns a scheduler for a scratch mailbox. With nobody in its directory, it never calls or mails.
     public static CalendarScheduler ofNobody(InstantSource clock, Background background, RandomGenerator random) {
         People nobody = new People(DirectoryImage.EMPTY, Registry.EMPTY, "off", ClusterImage.FEATURE_LEVEL);
-        return new CalendarScheduler(
-                () -> nobody, null, null, clock, background, random);
+        return new CalendarScheduler(() -> nobody, null, null, clock, background, random);
     }
 
     public People people() {
@@ -55,10 +59,10 @@ this.random = random;
     }
 
     public RandomGenerator random() {
-return random;
-}
+        return random;
+    }
 
-public ServerCalls calls() {
+    public ServerCalls calls() {
         return calls;
     }
 

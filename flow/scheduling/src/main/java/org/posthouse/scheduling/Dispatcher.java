@@ -1,6 +1,5 @@
 package org.posthouse.scheduling;
 
-import org.posthouse.jobs.Background;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,6 +15,7 @@ import org.posthouse.calendars.StoredItem;
 import org.posthouse.calendars.UserCollections;
 import org.posthouse.calendars.format.InvalidItemException;
 import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.jobs.Background;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.MailStore;
@@ -39,14 +39,14 @@ public final class Dispatcher {
     private static final String SMTP = "";
 
     private final CalendarScheduler scheduler;
-private final Background background;
+    private final Background background;
     /// By user, while a thread works for them: whether it has to look again.
     private final Map<String, Boolean> running = new ConcurrentHashMap<>();
 
     private record Refused(List<String> recipients) {}
 
     Dispatcher(CalendarScheduler scheduler, InvitationMailer mailer, Background background) {
-this.background = background;
+        this.background = background;
         this.scheduler = scheduler;
         scheduler.calls().register(MAIL, (server, letter) -> new Refused(mailer.send(server, letter)));
     }

@@ -212,7 +212,11 @@ public final class InvitationFiler {
                         .orElseThrow()
                         .item(uid + ".ics")
                         .isEmpty();
-        return (usable ? uid : new UUID(scheduler.random().nextLong(), scheduler.random().nextLong())) + ".ics";
+        return (usable
+                        ? uid
+                        : new UUID(
+                                scheduler.random().nextLong(),
+                                scheduler.random().nextLong())) + ".ics";
     }
 
     private static boolean attends(Meeting meeting, User user) {

@@ -1,6 +1,5 @@
 package org.posthouse.scheduling;
 
-import java.util.random.RandomGenerator;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.Duration;
@@ -10,6 +9,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.random.RandomGenerator;
 import org.posthouse.calendars.CollectionChange;
 import org.posthouse.calendars.UserCollections;
 import org.posthouse.cluster.directory.DirectoryImage.User;
@@ -46,7 +46,7 @@ public final class Outbox {
     private final CollectionChange change;
     private final User owner;
     private final Instant now;
-private final RandomGenerator random;
+    private final RandomGenerator random;
     private long next = -1;
     private long bytes;
 
@@ -70,12 +70,13 @@ private final RandomGenerator random;
     /// @param filed as in [InvitationMailer.Letter]
     record Mailing(List<String> to, boolean filed) {}
 
-    public Outbox(UserCollections collections, CollectionChange change, User owner, Instant now, RandomGenerator random) {
+    public Outbox(
+            UserCollections collections, CollectionChange change, User owner, Instant now, RandomGenerator random) {
         this.collections = collections;
         this.change = change;
         this.owner = owner;
         this.now = now;
-this.random = random;
+        this.random = random;
     }
 
     /// Tells colleagues to ask what the owner shares with them.

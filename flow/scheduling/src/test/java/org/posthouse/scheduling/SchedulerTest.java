@@ -1,55 +1,56 @@
 package org.posthouse.scheduling;
 
-import org.posthouse.cluster.ClusterImage;
-import org.posthouse.mailstore.Action;
-import org.posthouse.delivery.Outgoing;
-import org.posthouse.delivery.senders.MessageSender;
-import java.util.ArrayDeque;
-import org.posthouse.cluster.change.AddressingCommand;
-import org.junit.jupiter.api.BeforeEach;
-import org.posthouse.calendars.CollectionId;
-import org.posthouse.delivery.intake.HandOver;
-import org.posthouse.jobs.Background;
-import org.posthouse.cluster.FirstPlan;
-import org.posthouse.calendars.CollectionChange;
-import org.posthouse.delivery.intake.DeliverySteps;
-import java.util.function.BiConsumer;
-import org.posthouse.mailstore.MailStore;
-import org.posthouse.calendars.StoredItem;
-import org.posthouse.calendars.format.TimeRange;
-import java.nio.file.Path;
-import java.util.Queue;
-import org.posthouse.replication.LocalLog;
-import java.util.Optional;
-import org.posthouse.cluster.change.UpdateRegistry;
-import org.posthouse.cluster.directory.SendRight;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.posthouse.mailstore.StoreException;
-import org.posthouse.mailstore.index.StoreMemory;
-import org.posthouse.calendars.UserCollections;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.ArrayList;
-import org.posthouse.mailstore.StorageGroup;
-import org.junit.jupiter.api.Test;
-import java.util.Random;
-import org.posthouse.mailstore.StoreService;
-import java.util.TreeMap;
-import org.posthouse.mailstore.Gate;
-import org.junit.jupiter.api.AfterEach;
-import java.time.Instant;
-import org.posthouse.mailstore.StoreSettings;
-import org.posthouse.scheduling.itip.Meeting;
-import java.util.List;
-import java.time.Duration;
-import org.posthouse.cluster.coordinator.Coordinator;
-import java.io.IOException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.calendars.CollectionChange;
+import org.posthouse.calendars.CollectionId;
+import org.posthouse.calendars.StoredItem;
+import org.posthouse.calendars.UserCollections;
+import org.posthouse.calendars.format.TimeRange;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.FirstPlan;
+import org.posthouse.cluster.change.AddressingCommand;
 import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Command;
+import org.posthouse.cluster.change.UpdateRegistry;
+import org.posthouse.cluster.coordinator.Coordinator;
 import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.cluster.directory.SendRight;
+import org.posthouse.delivery.Outgoing;
+import org.posthouse.delivery.intake.DeliverySteps;
+import org.posthouse.delivery.intake.HandOver;
+import org.posthouse.delivery.senders.MessageSender;
+import org.posthouse.jobs.Background;
+import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
+import org.posthouse.mailstore.Gate;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.StorageGroup;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.StoreService;
+import org.posthouse.mailstore.StoreSettings;
+import org.posthouse.mailstore.index.StoreMemory;
+import org.posthouse.replication.LocalLog;
+import org.posthouse.scheduling.itip.Meeting;
 import org.posthouse.scheduling.itip.Parts;
 
 /// Colleagues and a room in one store. Background work runs in the test's thread, after each change.
@@ -81,7 +82,8 @@ class SchedulerTest implements ServerCalls.Transport, Background {
         var storage = List.of(new FirstPlan.PlannedResource("storage", "storage-group", new TreeMap<>(), List.of()));
         var nodes = List.of(new FirstPlan.PlannedNode("n1", "127.0.0.1", 1, 2, ""));
         var servers = List.of(new FirstPlan.PlannedServer("vs1", storage));
-        run(new Command.CreateCluster(new FirstPlan("id", "test", nodes, servers, List.of("example.org", "other.example")).image(0)));
+        run(new Command.CreateCluster(
+                new FirstPlan("id", "test", nodes, servers, List.of("example.org", "other.example")).image(0)));
         Stream.of(ANN, BOB, TENANT).forEach(user -> run(new Command.AddUser(user, "hash", Optional.of("vs1"), 0)));
         run(new AddressingCommand.AddTeamMailbox(ROOM, Optional.of("vs1"), 0, "Lisbon", List.of(ANN), SendRight.AS));
         run(UpdateRegistry.of("", BookingPolicy.TABLE.put(user(ROOM).storedAs(), new BookingPolicy(false, 365))));
@@ -99,7 +101,9 @@ class SchedulerTest implements ServerCalls.Transport, Background {
 
         assertThat(answerOf(BOB, BOB, "lunch")).isEqualTo("NEEDS-ACTION");
         assertThat(notices(BOB)).isOne();
-        assertThat(letters).extracting(letter -> letter.to() + " " + letter.filed()).containsExactlyInAnyOrder("[" + BOB + "] true", "[" + EVE + "] false");
+        assertThat(letters)
+                .extracting(letter -> letter.to() + " " + letter.filed())
+                .containsExactlyInAnyOrder("[" + BOB + "] true", "[" + EVE + "] false");
     }
 
     @Test
@@ -172,7 +176,12 @@ class SchedulerTest implements ServerCalls.Transport, Background {
         put(BOB, "dentist", event("dentist", 10, BOB));
         TimeRange week = new TimeRange(NOW, NOW.plus(Duration.ofDays(7)));
 
-        assertThat(scheduler.availability().of(user(ANN), BOB, week).busy().orElseThrow().text())
+        assertThat(scheduler
+                        .availability()
+                        .of(user(ANN), BOB, week)
+                        .busy()
+                        .orElseThrow()
+                        .text())
                 .contains("20270104T100000Z/20270104T110000Z")
                 .doesNotContain("dentist");
         assertThat(scheduler.availability().of(user(TENANT), BOB, week).busy()).isEmpty();
@@ -180,7 +189,9 @@ class SchedulerTest implements ServerCalls.Transport, Background {
 
     /// Returns an event of one hour on 4 January.
     private static String event(String uid, int hour, String organizer, String... attendees) {
-        String invited = Stream.of(attendees).map(each -> "ATTENDEE;PARTSTAT=NEEDS-ACTION:mailto:" + each + "\n").collect(Collectors.joining());
+        String invited = Stream.of(attendees)
+                .map(each -> "ATTENDEE;PARTSTAT=NEEDS-ACTION:mailto:" + each + "\n")
+                .collect(Collectors.joining());
         return """
             BEGIN:VCALENDAR
             VERSION:2.0
@@ -199,7 +210,10 @@ class SchedulerTest implements ServerCalls.Transport, Background {
 
     private void put(String user, String uid, String text) {
         String name = uid + ".ics";
-        change(user, (edit, change) -> change.put(CALENDAR, name, edit.schedule(CALENDAR, name, item(user, uid), Filed.item(text, NOW), false)));
+        change(
+                user,
+                (edit, change) -> change.put(
+                        CALENDAR, name, edit.schedule(CALENDAR, name, item(user, uid), Filed.item(text, NOW), false)));
     }
 
     private void remove(String user, String uid) {
@@ -221,10 +235,15 @@ class SchedulerTest implements ServerCalls.Transport, Background {
 
     private void deliver(String id, String author, String to, String method, String event) throws IOException {
         byte[] text = ("Content-Type: text/calendar; method=" + method + "\r\n\r\n" + event).getBytes(UTF_8);
-        Attributes verified = Attributes.NONE.with(MessageSender.AUTHORS, author).with(MessageSender.VERIFIED);
-        var message = new HandOver.Message(id, "vs1", author, List.of(to), new Action.Stamp(1, 0), text.length, verified, out -> out.write(text));
+        Attributes verified =
+                Attributes.NONE.with(MessageSender.AUTHORS, author).with(MessageSender.VERIFIED);
+        var message = new HandOver.Message(
+                id, "vs1", author, List.of(to), new Action.Stamp(1, 0), text.length, verified, out -> out.write(text));
         var steps = new DeliverySteps(Outgoing.NONE, () -> List.of(new IncomingInvitations(scheduler.filer())));
-        assertThat(HandOver.to(store, steps, Optional.empty(), message).orElseThrow().positive()).isTrue();
+        assertThat(HandOver.to(store, steps, Optional.empty(), message)
+                        .orElseThrow()
+                        .positive())
+                .isTrue();
         settle();
     }
 

@@ -1,7 +1,5 @@
 package org.posthouse.jmap.web;
 
-import org.posthouse.jobs.Background;
-import java.security.SecureRandom;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -99,7 +97,10 @@ final class JmapRehearsal {
         Writing writing = new Writing(
                 new Sending(List::of, Optional::empty), TrustedClock.system().stamps());
         try (Jmap jmap = JmapMethods.engine(_ -> 0, Optional::empty, writing)) {
-            Dav dav = new Dav(_ -> 0, CalendarScheduler.ofNobody(TrustedClock.system().stamps(), Background.system(), new SecureRandom()));
+            Dav dav = new Dav(
+                    _ -> 0,
+                    CalendarScheduler.ofNobody(
+                            TrustedClock.system().stamps(), Background.system(), new SecureRandom()));
             new JmapRehearsal(service, new JmapService.Served(login, jmap, writing.blobs(), dav, () -> false)).run();
         }
     }

@@ -1,6 +1,5 @@
 package org.posthouse.jmap.web;
 
-import java.security.SecureRandom;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.helidon.webserver.http.HttpService;
@@ -11,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -140,7 +140,9 @@ public final class WebFixture implements AutoCloseable {
                 () -> People.of(cluster.image()),
                 new OneServer(),
                 new OutgoingInvitations(_ -> sending.submitter().get()),
-                InstantSource.system(), Background.system(), new SecureRandom());
+                InstantSource.system(),
+                Background.system(),
+                new SecureRandom());
         dav = new Dav(user -> cluster.user(user).quotaBytes(), scheduler);
         authority = Authority.create(folder.resolve("ca"), "test");
         HttpServer pages = new HttpServer(

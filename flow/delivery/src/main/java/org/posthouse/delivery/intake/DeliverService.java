@@ -1,9 +1,5 @@
 package org.posthouse.delivery.intake;
 
-import org.posthouse.link.call.CallRefusedException;
-import org.posthouse.feature.Feature;
-import org.posthouse.link.LinkServices;
-import org.posthouse.link.call.Offer;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -21,10 +17,14 @@ import org.posthouse.delivery.MovedRecipients;
 import org.posthouse.delivery.Quotas;
 import org.posthouse.delivery.Targets;
 import org.posthouse.delivery.scanning.ServerScanner;
+import org.posthouse.feature.Feature;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkServices;
 import org.posthouse.link.LinkStream;
 import org.posthouse.link.Opening;
+import org.posthouse.link.call.CallRefusedException;
+import org.posthouse.link.call.Offer;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
@@ -33,15 +33,16 @@ import org.slf4j.LoggerFactory;
 
 /// Receives mail from front ends and from other nodes' queues, and answers their [RoomCheck]s and [HeardAnswers].
 ///
-/// A message is a stream of one of the kinds in [DeliveryHead]: the head, the message, the end of the stream. Back comes
-/// one line, either `answer CODE ENHANCED TEXT` for the client, or `retry WHY`: not the owner, or outcome unknown.
+/// A message is a stream of one of the kinds in [DeliveryHead]: the head, the message, the end of the stream. Back
+/// comes one line, either `answer CODE ENHANCED TEXT` for the client, or `retry WHY`: not the owner, or outcome
+/// unknown.
 ///
 /// The stream's fields `content` (SHA-256 of what the client sent, in base64) and `apart` (delivery ids, with commas
 /// between) are what a client's own repeat is known by; a front end of an earlier release leaves them out.
 public final class DeliverService implements Feature, LinkService {
     public static final String CONTENT = "content";
     public static final String APART = "apart";
-    
+
     static final String ANSWER = "answer ";
     static final String RETRY = "retry ";
 
@@ -85,7 +86,8 @@ public final class DeliverService implements Feature, LinkService {
 
     private MailStore store(String virtualServer) throws CallRefusedException {
         return stores.apply(virtualServer)
-                .orElseThrow(() -> new CallRefusedException(CallRefusedException.Reason.NOT_OWNER, virtualServer + " is not on this node"))
+                .orElseThrow(() -> new CallRefusedException(
+                        CallRefusedException.Reason.NOT_OWNER, virtualServer + " is not on this node"))
                 .store();
     }
 

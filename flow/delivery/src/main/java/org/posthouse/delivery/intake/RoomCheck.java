@@ -1,32 +1,34 @@
 package org.posthouse.delivery.intake;
 
-import org.posthouse.delivery.Answer;
-import org.posthouse.link.call.CallRefusedException;
-import org.posthouse.delivery.Quotas;
-import org.posthouse.directory.FolderAddress;
-import java.io.IOException;
-import org.posthouse.link.Opening;
-import org.posthouse.link.call.LinkCall;
-import org.posthouse.mailstore.Mailbox;
-import org.posthouse.link.call.RequestCodec;
-import java.util.TreeMap;
-import java.util.List;
-import org.posthouse.link.Link;
-import java.time.Duration;
-import org.posthouse.mailstore.MailStore;
-import java.util.Map;
-import org.posthouse.delivery.Targets;
-import org.posthouse.link.LinkServices;
-import java.util.Optional;
-import org.posthouse.link.call.Codec;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.posthouse.delivery.Answer;
+import org.posthouse.delivery.Quotas;
+import org.posthouse.delivery.Targets;
+import org.posthouse.directory.FolderAddress;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.Opening;
+import org.posthouse.link.call.CallRefusedException;
 import org.posthouse.link.call.CallRefusedException.Reason;
+import org.posthouse.link.call.Codec;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.RequestCodec;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.Mailbox;
 
 /// Asks whether mailboxes have room for a message, without sending it.
 ///
 /// @param deliveryId a mailbox that already has this delivery needs no room; `""` for a new message
 /// @param noticesUnlimited whether the caller understands [Room#unlimited]
-public record RoomCheck(String virtualServer, List<String> users, long size, String deliveryId, boolean noticesUnlimited) {
+public record RoomCheck(
+        String virtualServer, List<String> users, long size, String deliveryId, boolean noticesUnlimited) {
     private static final RequestCodec<RoomCheck> QUESTION = new RequestCodec<>(RoomCheck::encode, RoomCheck::decode);
 
     /// Asks the owner for room.
@@ -68,11 +70,14 @@ public record RoomCheck(String virtualServer, List<String> users, long size, Str
     /// @throws IOException if that node cannot say now
     public static Optional<Answer> at(
             Link owner, String virtualServer, List<String> users, long size, String deliveryId) throws IOException {
-        return RECIPIENT.ask(owner, new RoomCheck(virtualServer, users, size, deliveryId, false)).refusal();
+        return RECIPIENT
+                .ask(owner, new RoomCheck(virtualServer, users, size, deliveryId, false))
+                .refusal();
     }
 
     private RequestCodec.Encoded encode() {
-        Map<String, String> fields = new TreeMap<>(Map.of("virtual-server", virtualServer, "size", Long.toString(size)));
+        Map<String, String> fields =
+                new TreeMap<>(Map.of("virtual-server", virtualServer, "size", Long.toString(size)));
         if (noticesUnlimited) {
             fields.put("unlimited", "");
         }
@@ -112,7 +117,8 @@ public record RoomCheck(String virtualServer, List<String> users, long size, Str
                 case "ok" -> new Room(Optional.empty(), false);
                 case "unlimited" -> new Room(Optional.empty(), true);
                 case "full" -> new Room(Optional.of(Answer.OVER_QUOTA), false);
-                case String said when said.startsWith(DeliverService.ANSWER) ->
+                case String said
+                when said.startsWith(DeliverService.ANSWER) ->
                     new Room(Optional.of(Answer.parse(said.substring(DeliverService.ANSWER.length()))), false);
                 case String said -> throw new CallRefusedException(Reason.NOT_OWNER, said);
             };

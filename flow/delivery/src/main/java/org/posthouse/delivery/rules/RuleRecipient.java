@@ -116,7 +116,7 @@ record RuleRecipient(
 
     @Override
     public ZonedDateTime now() {
-        return ZonedDateTime.now(rules.clock);
+        return rules.clock.instant().atZone(rules.clock.getZone());
     }
 
     @Override

@@ -1,9 +1,8 @@
 package org.posthouse.delivery.rules;
 
-import org.posthouse.feature.LocalNode;
-import java.time.ZoneId;
 import java.io.IOException;
 import java.time.Clock;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +15,7 @@ import org.posthouse.delivery.DeliveryHead;
 import org.posthouse.delivery.DeliveryStep;
 import org.posthouse.delivery.IncomingMail;
 import org.posthouse.delivery.Outgoing;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.records.RecordKind;
 

@@ -1,6 +1,5 @@
 package org.posthouse.delivery.rules;
 
-import org.posthouse.feature.LocalNode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -30,6 +29,7 @@ import org.posthouse.delivery.Trace;
 import org.posthouse.delivery.Vacation;
 import org.posthouse.delivery.senders.UserSenders;
 import org.posthouse.directory.Directory;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.mail.Address;
 import org.posthouse.mail.EncodedWords;
 import org.posthouse.mail.Headers;

@@ -1,12 +1,12 @@
 package org.posthouse.scheduling.share;
 
-import java.util.random.RandomGenerator;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.posthouse.calendars.CollectionChange;
 import org.posthouse.calendars.UserCollections;
@@ -31,7 +31,6 @@ public record Grants(SortedMap<String, CalendarAccess> readers, String secret) {
     private static final Grants NONE = new Grants(Collections.emptySortedMap(), "");
     private static final RecordKind<Grants> KIND =
             RecordKind.ofUser("dav/grants/", RecordCodec.json(Grants.class), RecordLifetime.PERMANENT);
-    
 
     public static Grants of(UserCollections owner, String calendar) {
         return owner.records(KIND).get(key(calendar)).orElse(NONE);
@@ -66,8 +65,8 @@ public record Grants(SortedMap<String, CalendarAccess> readers, String secret) {
 
     /// A link that exists stays.
     public Grants published(boolean now, RandomGenerator random) {
-byte[] fresh = new byte[16];
-random.nextBytes(fresh);
+        byte[] fresh = new byte[16];
+        random.nextBytes(fresh);
         return new Grants(readers, !now ? "" : secret.isEmpty() ? HexFormat.of().formatHex(fresh) : secret);
     }
 
