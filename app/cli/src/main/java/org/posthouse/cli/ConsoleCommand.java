@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import org.posthouse.admin.Restriction;
 import org.posthouse.agent.StatusReport;
 import org.posthouse.link.Opening;
 import org.posthouse.operations.client.ClusterControl;
@@ -42,10 +43,7 @@ final class ConsoleCommand extends LocalCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         Installation installation = dir.open();
         try (ClusterControl control = ClusterControl.open(installation)) {
-            if (control.restricted()) {
-                throw new IOException("a restricted operator may not create a sign-in link: it grants the cluster"
-                        + " administrator role");
-            }
+            control.require(Restriction.SIGN_IN_LINKS);
             String base = at.isPresent() ? at.get().replaceAll("/+$", "") : frontEnd(installation, control);
             byte[] secret = control.call(
                     node -> node.call(new Opening(NodeAccess.LINK, new TreeMap<>()), new byte[0], DEADLINE));

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.posthouse.admin.Restriction;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Outsider;
 import org.posthouse.link.AuthorityReplacement;
@@ -79,9 +80,7 @@ final class ReplacingAuthority {
             return 0;
         }
         try (ClusterControl control = ClusterControl.open(here)) {
-            if (control.restricted()) {
-                throw new IOException("a restricted operator may not replace the CA");
-            }
+            control.require(Restriction.AUTHORITY);
             Failures.requireLevel(control.image(), ClusterImage.ACCIDENTS_LEVEL, "replacing the CA");
             return replace(here, control, next, tell);
         }

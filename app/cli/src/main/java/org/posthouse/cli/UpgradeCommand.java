@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.posthouse.admin.Restriction;
 import org.posthouse.agent.FormatHold;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.ReleaseNames;
@@ -88,9 +89,7 @@ final class UpgradeCommand extends LocalCommand implements Callable<Integer> {
         }
         installation.requireReachable();
         try (ClusterControl control = ClusterControl.open(installation)) {
-            if (control.restricted()) {
-                throw new IOException("a restricted operator cannot upgrade");
-            }
+            control.require(Restriction.UPGRADES);
 
             UpgradePlan plan = UpgradePlan.gather(control, check || rolling ? Step.INSPECT : Step.TELL);
             if (finish) {

@@ -54,9 +54,8 @@ class RestrictedOperatorTest {
     @Test
     void theTableHasEveryOperation() throws IOException {
         List<Row> rows = table();
-        assertThat(OperationCatalog.all().map(each -> each.op().name()))
-                .allMatch(name -> rows.stream()
-                        .anyMatch(row -> !row.answer.equals("admin") && (row.command + " ").startsWith(name + " ")));
+        assertThat(OperationCatalog.all().map(each -> each.op().name())).allMatch(name -> rows.stream()
+                .anyMatch(row -> !row.answer.equals("admin") && (row.command + " ").startsWith(name + " ")));
     }
 
     @Test
@@ -67,7 +66,8 @@ class RestrictedOperatorTest {
         try (NodeAgent node = NodeProcess.start(machine("admin").node());
                 ClusterControl control = ClusterControl.open(machine("admin"))) {
             control.awaitReport(Wait.PATIENCE);
-            Wait.until("resource types", () -> !ResourceTypes.known(node.image()).isEmpty());
+            Wait.until(
+                    "resource types", () -> !ResourceTypes.known(node.image()).isEmpty());
             prepare();
             SoftAssertions answers = new SoftAssertions();
             for (Row row : table()) {

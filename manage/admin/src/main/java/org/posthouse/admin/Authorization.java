@@ -15,8 +15,10 @@ import org.posthouse.cluster.change.RestrictedRole;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.http.DeniedException;
 import org.posthouse.http.Problem;
+import org.posthouse.link.LinkServices;
 
-/// Decides what a caller may do and see over HTTP. [CommandRules] has the rule for each command.
+/// Decides what an operator on the command line, or a caller of the API or the console, may do and see. [CommandRules]
+/// has the rule for each command.
 ///
 /// @param operation with the permission that this call needs
 public record Authorization(Caller caller, Operation operation) {
@@ -27,6 +29,13 @@ public record Authorization(Caller caller, Operation operation) {
     public static void require(Caller caller, Permission permission) throws DeniedException {
         if (!caller.may(permission)) {
             throw new DeniedException(caller.name() + " (" + caller.role().word() + ") may not " + permission.words());
+        }
+    }
+
+    /// @param peer the name in the certificate with which the operation runs; a node's for the API and the console
+    public static void requireFullOperator(String peer, Restriction restriction) throws DeniedException {
+        if (!LinkServices.nodesAndFullOperators(peer)) {
+            throw new DeniedException("a restricted operator may not " + restriction.words());
         }
     }
 

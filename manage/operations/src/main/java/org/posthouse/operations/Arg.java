@@ -4,6 +4,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import org.posthouse.admin.Operation;
 import org.posthouse.admin.Permission;
+import org.posthouse.admin.Restriction;
 
 /// Declares a component of a request. It is required unless it is a boolean, an `Optional`, a repeated option, or has
 /// a default. A component without this annotation is a record of more arguments.
@@ -21,6 +22,9 @@ public @interface Arg {
 
     /// Replaces the operation's permission when this argument is given.
     Permission[] needs() default {};
+
+    /// Why a restricted operator may not give this argument.
+    Restriction[] restricted() default {};
 
     String byDefault() default NONE;
 

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.posthouse.admin.Operation;
+import org.posthouse.admin.Restriction;
 import org.posthouse.services.text.Reports;
 
 /// An operation as its request record declares it.
@@ -90,9 +91,19 @@ public record Declaration(Class<?> type, Op op, List<Argument> arguments) {
 
     /// @param given the parsed values of each argument
     public Finished run(Map<Argument, List<?>> given, Invocation call) throws IOException {
+        for (Restriction restriction : restrictions(given)) {
+            call.control().require(restriction);
+        }
         Finished finished = finish((OperationRequest<?>) bind(given), call, formatted(given));
         call.failure().ifPresent(why -> call.tell("posthouse: " + why));
         return finished;
+    }
+
+    private List<Restriction> restrictions(Map<Argument, List<?>> given) {
+        Stream<Restriction> ofArguments = arguments.stream()
+                .filter(each -> !given.get(each).isEmpty())
+                .flatMap(each -> Stream.of(each.declared().restricted()));
+        return Stream.concat(Stream.of(op.restricted()), ofArguments).toList();
     }
 
     /// The record with these arguments.

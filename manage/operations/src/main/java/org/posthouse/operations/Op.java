@@ -3,6 +3,7 @@ package org.posthouse.operations;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import org.posthouse.admin.Permission;
+import org.posthouse.admin.Restriction;
 
 /// Declares an [OperationRequest] as a command and an API route.
 @Retention(RetentionPolicy.RUNTIME)
@@ -12,7 +13,11 @@ public @interface Op {
 
     String[] help();
 
+    /// What a caller of the API or the console needs.
     Permission needs();
+
+    /// Why a restricted operator may not run the operation. Without it, the nodes still judge each call and command.
+    Restriction[] restricted() default {};
 
     Trait[] is() default {};
 

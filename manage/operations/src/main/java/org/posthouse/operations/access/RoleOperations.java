@@ -35,7 +35,7 @@ public final class RoleOperations {
     }
 
     @Op(name = "role grant", needs = MANAGE_ACCESS, is = CHANGE, help = "Give a user a role, in place of any other.")
-    record Give(
+    public record Give(
             Domains domains,
             @Arg("USER") String typed,
 
@@ -57,7 +57,7 @@ public final class RoleOperations {
     }
 
     @Op(name = "role revoke", needs = MANAGE_ACCESS, is = CHANGE, help = "Take a user's role away.")
-    record Revoke(@Arg("USER") String typed) implements OperationRequest<Done> {
+    public record Revoke(@Arg("USER") String typed) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
             return call.submitFor(image -> {

@@ -20,10 +20,10 @@ import org.posthouse.services.text.TextTable;
 
 @Topic(name = "token", help = "Create and revoke tokens for the HTTP API.")
 public final class TokenOperations {
-    record Created(String token, String message) {}
+    public record Created(String token, String message) {}
 
     @Op(name = "token create", needs = MANAGE_ACCESS, is = CHANGE, help = "Create a token and print it, this once.")
-    record Create(
+    public record Create(
             RoleOperations.Domains domains,
             @Arg("NAME") String name,
 
@@ -52,7 +52,7 @@ public final class TokenOperations {
     }
 
     @Op(name = "token revoke", needs = MANAGE_ACCESS, is = CHANGE, help = "Revoke a token.")
-    record Revoke(@Arg("NAME") String name) implements OperationRequest<Done> {
+    public record Revoke(@Arg("NAME") String name) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
             return call.submitFor(image -> BearerTokens.revoke(image, name));

@@ -69,7 +69,7 @@ public final class WebAccessOperations {
             needs = MANAGE_ACCESS,
             is = CHANGE,
             help = "Set the rules for administrators. Over HTTP, a stricter rule is undone unless confirmed.")
-    record SetRules(
+    public record SetRules(
             @Arg(value = "--networks LIST", help = "From where roles and tokens count, e.g. 10.0.0.0/8,::1; or any.")
             Optional<String> networks,
 
@@ -96,7 +96,7 @@ public final class WebAccessOperations {
     }
 
     @Op(name = "access confirm", needs = MANAGE_ACCESS, is = CHANGE, help = "Keep changes that would undo themselves.")
-    record Confirm() implements OperationRequest<Done> {
+    public record Confirm() implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
             return call.submitFor(image -> Unconfirmed.confirm(image, System.currentTimeMillis()));
@@ -130,7 +130,7 @@ public final class WebAccessOperations {
             needs = MANAGE_ACCESS,
             is = CHANGE,
             help = "End one session; 'user sign-out' ends all of a user.")
-    record EndSession(@Arg("ID") String id) implements OperationRequest<Done> {
+    public record EndSession(@Arg("ID") String id) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
             var _ = call.submit(WebSession.end(WebSession.list(call.image(), System.currentTimeMillis()), id));
@@ -143,7 +143,7 @@ public final class WebAccessOperations {
             needs = MANAGE_PEOPLE,
             is = CHANGE,
             help = "Remove a user's second factor and end the user's sessions.")
-    record ResetSecondFactor(@Arg("USER") String typed) implements OperationRequest<Done> {
+    public record ResetSecondFactor(@Arg("USER") String typed) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
             ClusterImage image = call.image();

@@ -21,6 +21,7 @@ import org.posthouse.admin.Audit;
 import org.posthouse.admin.Authorization;
 import org.posthouse.admin.Caller;
 import org.posthouse.admin.GuardedCall;
+import org.posthouse.admin.Restriction;
 import org.posthouse.agent.ClusterClient;
 import org.posthouse.agent.StatusReport;
 import org.posthouse.agent.validation.FactsGatherer;
@@ -367,6 +368,11 @@ public final class ClusterControl implements AutoCloseable {
     /// The key and certificate of who gives the commands.
     public PeerIdentity identity() {
         return identity;
+    }
+
+    /// Refuses a restricted operator.
+    public void require(Restriction restriction) throws IOException {
+        Authorization.requireFullOperator(operator(), restriction);
     }
 
     /// Whether that is a restricted operator.

@@ -50,7 +50,7 @@ public final class AlertOperations {
             needs = MANAGE_CLUSTER,
             is = CHANGE,
             help = "Add or replace a receiver of alerts.")
-    record Add(
+    public record Add(
             @Arg(value = "NAME", help = "E.g. on-call.") String typed,
 
             @Arg(value = "--mail ADDRESS", help = "Best outside this cluster.")
@@ -128,7 +128,7 @@ public final class AlertOperations {
     }
 
     @Op(name = "alert remove", needs = MANAGE_CLUSTER, is = CHANGE, help = "Remove a receiver.")
-    record Remove(@Arg("NAME") String typed) implements OperationRequest<Done> {
+    public record Remove(@Arg("NAME") String typed) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
             String name = typed.toLowerCase(Locale.ROOT);
@@ -142,7 +142,7 @@ public final class AlertOperations {
     }
 
     @Op(name = "alert list", needs = VIEW_CLUSTER, help = "List the receivers and recent alerts.")
-    record ListAll() implements OperationRequest<NodeMonitoring.Listed> {
+    public record ListAll() implements OperationRequest<NodeMonitoring.Listed> {
         @Override
         public NodeMonitoring.Listed run(Invocation call) throws IOException {
             return MonitoringClient.alerts(call.control());
@@ -172,7 +172,7 @@ public final class AlertOperations {
             needs = MANAGE_CLUSTER,
             is = TASK,
             help = "Send a test alert; exit with status 1 unless all take it.")
-    record SendTest(
+    public record SendTest(
             @Arg(value = "NAME", help = "Default: all receivers.")
             Optional<String> name) implements OperationRequest<List<NodeMonitoring.Tested>> {
         @Override

@@ -2,6 +2,7 @@ package org.posthouse.operations.cluster;
 
 import static org.posthouse.admin.Permission.MANAGE_CLUSTER;
 import static org.posthouse.admin.Permission.VIEW_CLUSTER;
+import static org.posthouse.admin.Restriction.EVICTION;
 import static org.posthouse.operations.Arg.Mark.NEGATABLE;
 import static org.posthouse.operations.Op.Trait.CHANGE;
 import static org.posthouse.operations.Op.Trait.TASK;
@@ -93,7 +94,7 @@ public final class FrontEndOperations {
             is = {CHANGE, TASK, TEXT},
             help = "Stop accepting connections until 'resume', even across restarts. SMTP clients finish their"
                     + " message; IMAP clients get a BYE after a grace period.")
-    record Drain(
+    public record Drain(
             @Arg("NAME") String name,
 
             @Arg(
@@ -128,7 +129,7 @@ public final class FrontEndOperations {
             needs = MANAGE_CLUSTER,
             is = {CHANGE, TASK, TEXT},
             help = "Accept connections again.")
-    record Resume(@Arg("NAME") String name, Waiting waiting) implements OperationRequest<Done> {
+    public record Resume(@Arg("NAME") String name, Waiting waiting) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
             // One that is not running accepts clients when it is started.
@@ -162,6 +163,7 @@ public final class FrontEndOperations {
     @Op(
             name = "front-end evict",
             needs = MANAGE_CLUSTER,
+            restricted = EVICTION,
             is = {CHANGE, TEXT},
             help = "Remove a front end, up or down, and revoke its certificate. 'admit' can reuse the name.")
     record Evict(@Arg("NAME") String name) implements OperationRequest<Done> {
@@ -170,7 +172,7 @@ public final class FrontEndOperations {
             ClusterControl control = call.control();
             if (!StatusQuery.heard(control.status(), name)) {
                 call.tell("Front end '" + name + "' is not connected; check the name with 'front-end list'.");
-            } else if (call.image().featureLevel() >= Outsider.LEVEL && !control.restricted()) {
+            } else if (call.image().featureLevel() >= Outsider.LEVEL) {
                 askToLeave(call);
             }
             call.say(call.submit(new AccessCommand.EvictOutsider(Outsider.FRONT_END + name)));

@@ -169,7 +169,7 @@ public final class GroupOperations {
             needs = MANAGE_CLUSTER,
             is = {CHANGE, TASK, TEXT},
             help = "Bring a virtual server online and reset its failover count.")
-    record Online(@Arg("GROUP") String name, Waiting waiting) implements OperationRequest<Done> {
+    public record Online(@Arg("GROUP") String name, Waiting waiting) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
             return want(call, name, true, waiting);
@@ -182,7 +182,7 @@ public final class GroupOperations {
             is = {CHANGE, TASK, TEXT},
             help = "Take a virtual server's resources offline. Its mail stays replicated, and front ends answer"
                     + " its users with temporary errors.")
-    record Offline(@Arg("GROUP") String name, Waiting waiting) implements OperationRequest<Done> {
+    public record Offline(@Arg("GROUP") String name, Waiting waiting) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
             return want(call, name, false, waiting);

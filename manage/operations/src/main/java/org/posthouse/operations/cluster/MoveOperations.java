@@ -29,7 +29,7 @@ public final class MoveOperations {
             is = {CHANGE, TASK, TEXT},
             help = "Move a virtual server to another node, and wait until it serves there. A move that fails "
                     + "leaves it where it is.")
-    record MoveServer(
+    public record MoveServer(
             @Arg(value = "VIRTUAL-SERVER", help = "The virtual server, e.g. vs1.")
             String server,
 

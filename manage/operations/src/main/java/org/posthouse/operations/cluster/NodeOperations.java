@@ -81,7 +81,7 @@ public final class NodeOperations {
             needs = MANAGE_CLUSTER,
             is = {CHANGE, TEXT},
             help = "Return a paused or drained node to service.")
-    record Resume(@Arg("NAME") String name) implements OperationRequest<Done> {
+    public record Resume(@Arg("NAME") String name) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
             return call.submit(new SetNodeDuty(name, NodeDuty.ACTIVE));
@@ -93,7 +93,7 @@ public final class NodeOperations {
             needs = MANAGE_CLUSTER,
             is = {CHANGE, TASK, TEXT},
             help = "Move a node's virtual servers to nodes with room, and assign it no new ones.")
-    record Drain(@Arg("NAME") String name, Waiting waiting) implements OperationRequest<Done> {
+    public record Drain(@Arg("NAME") String name, Waiting waiting) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
             var command = new SetNodeDuty(name, NodeDuty.DRAINING);

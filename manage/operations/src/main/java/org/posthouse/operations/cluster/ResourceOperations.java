@@ -209,7 +209,7 @@ public final class ResourceOperations {
             needs = MANAGE_CLUSTER,
             is = {CHANGE, TASK, TEXT},
             help = "Bring a resource online once its dependencies are.")
-    record Online(@Arg("RESOURCE") Name name, Waiting waiting) implements OperationRequest<Done> {
+    public record Online(@Arg("RESOURCE") Name name, Waiting waiting) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
             return want(call, name, true, waiting);
@@ -221,7 +221,7 @@ public final class ResourceOperations {
             needs = MANAGE_CLUSTER,
             is = {CHANGE, TASK, TEXT},
             help = "Take a resource and its dependents offline, without a failover.")
-    record Offline(@Arg("RESOURCE") Name name, Waiting waiting) implements OperationRequest<Done> {
+    public record Offline(@Arg("RESOURCE") Name name, Waiting waiting) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
             return want(call, name, false, waiting);

@@ -86,7 +86,7 @@ public final class SiteOperations {
             is = {CHANGE, TEXT},
             help = "Put nodes and front ends into a site. Once every node has one, replicas, heirs and votes spread"
                     + " over the sites.")
-    record Assign(
+    public record Assign(
             @Arg("SITE") String site,
             Machines machines,
 
@@ -111,7 +111,7 @@ public final class SiteOperations {
             needs = MANAGE_CLUSTER,
             is = {CHANGE, TEXT},
             help = "Take nodes and front ends out of their site. While a node has none, nothing is spread over sites.")
-    record Unset(Machines machines) implements OperationRequest<Done> {
+    public record Unset(Machines machines) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
             if (machines.none()) {

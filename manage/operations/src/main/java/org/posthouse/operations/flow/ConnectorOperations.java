@@ -338,7 +338,7 @@ public final class ConnectorOperations {
     }
 
     @Op(name = "connector remove", needs = MANAGE_CLUSTER, is = CHANGE, help = "Remove a connector.")
-    record Remove(@Arg("NAME") String name) implements OperationRequest<Done> {
+    public record Remove(@Arg("NAME") String name) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
             return call.submit(new MailFlowCommand.RemoveConnector(name.toLowerCase(Locale.ROOT)));

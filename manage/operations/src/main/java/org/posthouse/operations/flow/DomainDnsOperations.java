@@ -72,7 +72,7 @@ public final class DomainDnsOperations {
                 "  1   not everything could be checked",
                 "  3   a record is missing or wrong"
             })
-    record Dns(
+    public record Dns(
             @Arg(value = "DOMAIN", help = "E.g. example.org.")
             String domain,
 

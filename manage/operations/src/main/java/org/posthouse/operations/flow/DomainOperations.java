@@ -40,7 +40,7 @@ public final class DomainOperations {
             needs = MANAGE_CLUSTER,
             is = CHANGE,
             help = "Add a mail domain. Its postmaster@ and abuse@ work at once; 'list' shows who gets them.")
-    record Add(
+    public record Add(
             @Arg(value = "DOMAIN", help = "E.g. example.org.")
             String domain,
 
@@ -81,7 +81,7 @@ public final class DomainOperations {
             is = CHANGE,
             help = "Set a property of a domain: postmaster, the address that gets mail for postmaster@ and abuse@"
                     + " (empty for the first user); or alias-of, the domain that it mirrors (empty for none).")
-    record Prop(
+    public record Prop(
             @Arg("DOMAIN") String domain,
             @Arg("PROPERTY=VALUE") Assignment setting) implements OperationRequest<Done> {
         @Override
@@ -95,7 +95,7 @@ public final class DomainOperations {
     }
 
     @Op(name = "domain remove", needs = MANAGE_CLUSTER, is = CHANGE, help = "Remove a mail domain.")
-    record Remove(@Arg("DOMAIN") String domain) implements OperationRequest<Done> {
+    public record Remove(@Arg("DOMAIN") String domain) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
             return call.submit(new RemoveDomain(stored(call, domain)));

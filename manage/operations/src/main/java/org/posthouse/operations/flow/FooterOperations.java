@@ -40,7 +40,7 @@ public final class FooterOperations {
             needs = MANAGE_CLUSTER,
             is = CHANGE,
             help = "Set or replace a domain's footer. Signed and encrypted mail gets none.")
-    record Replace(
+    public record Replace(
             @Arg("DOMAIN") String domain,
 
             @Arg(value = "--text TEXT", help = "For plain text (default: derived from the HTML).")
@@ -101,7 +101,7 @@ public final class FooterOperations {
     }
 
     @Op(name = "footer remove", needs = MANAGE_CLUSTER, is = CHANGE, help = "Remove a domain's footer.")
-    record Remove(@Arg("DOMAIN") String domain) implements OperationRequest<Done> {
+    public record Remove(@Arg("DOMAIN") String domain) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
             String name = HostNames.ascii(domain);

@@ -27,14 +27,14 @@ import org.posthouse.services.text.TextTable;
 public final class JournalOperations {
     /// @param scope `cluster`, `domain` or `user`
     /// @param name of the domain or user
-    record Row(String scope, String name, String archive) {}
+    public record Row(String scope, String name, String archive) {}
 
     @Op(
             name = "journal set",
             needs = READ_MAIL,
             is = CHANGE,
             help = "Journal the mail of the cluster, a domain or a user, or change its archive.")
-    record SetArchive(
+    public record SetArchive(
             @Arg(value = "ARCHIVE", help = "A user, or an address at another domain.")
             String archive,
 
@@ -65,7 +65,7 @@ public final class JournalOperations {
             needs = MANAGE_CLUSTER,
             is = CHANGE,
             help = "Remove a rule. Reports that are queued are still delivered.")
-    record Remove(ScopeOptions scope) implements OperationRequest<Done> {
+    public record Remove(ScopeOptions scope) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
             ClusterImage image = call.image();
@@ -85,7 +85,7 @@ public final class JournalOperations {
     }
 
     @Op(name = "journal list", needs = VIEW_CLUSTER, help = "List whose mail is journaled, and to which archive.")
-    record ListAll() implements OperationRequest<List<Row>> {
+    public record ListAll() implements OperationRequest<List<Row>> {
         @Override
         public List<Row> run(Invocation call) throws IOException {
             JournalRules rules = new JournalRules(call.image());

@@ -54,7 +54,7 @@ public final class QueueOperations {
     }
 
     @Op(name = "queue list", needs = VIEW_CLUSTER, help = "List queued messages, oldest first.")
-    record ListAll(
+    public record ListAll(
             Which which,
 
             @Arg(
@@ -122,7 +122,7 @@ public final class QueueOperations {
     }
 
     @Op(name = "queue retry", needs = MANAGE_CLUSTER, is = CHANGE, help = "Retry delivery now.")
-    record Retry(Which which) implements OperationRequest<DoneCount> {
+    public record Retry(Which which) implements OperationRequest<DoneCount> {
         @Override
         public DoneCount run(Invocation call) throws IOException {
             return carryOut(call, which, Order.RETRY, "to be tried now");
@@ -134,7 +134,7 @@ public final class QueueOperations {
             needs = MANAGE_CLUSTER,
             is = CHANGE,
             help = "Hold messages for all their recipients until released.")
-    record Hold(Which which) implements OperationRequest<DoneCount> {
+    public record Hold(Which which) implements OperationRequest<DoneCount> {
         @Override
         public DoneCount run(Invocation call) throws IOException {
             return carryOut(call, which, Order.HOLD, "held back");
@@ -142,7 +142,7 @@ public final class QueueOperations {
     }
 
     @Op(name = "queue release", needs = MANAGE_CLUSTER, is = CHANGE, help = "Release held messages.")
-    record Release(Which which) implements OperationRequest<DoneCount> {
+    public record Release(Which which) implements OperationRequest<DoneCount> {
         @Override
         public DoneCount run(Invocation call) throws IOException {
             return carryOut(call, which, Order.RELEASE, "released");
@@ -154,7 +154,7 @@ public final class QueueOperations {
             needs = MANAGE_CLUSTER,
             is = CHANGE,
             help = "Delete messages, or the selected recipients, without a bounce.")
-    record Delete(Which which) implements OperationRequest<DoneCount> {
+    public record Delete(Which which) implements OperationRequest<DoneCount> {
         @Override
         public DoneCount run(Invocation call) throws IOException {
             return carryOut(call, which, Order.DELETE, "deleted");
@@ -166,7 +166,7 @@ public final class QueueOperations {
             needs = MANAGE_CLUSTER,
             is = CHANGE,
             help = "Bounce messages, or the selected recipients, now.")
-    record Bounce(Which which) implements OperationRequest<DoneCount> {
+    public record Bounce(Which which) implements OperationRequest<DoneCount> {
         @Override
         public DoneCount run(Invocation call) throws IOException {
             return carryOut(call, which, Order.BOUNCE, "given up; the senders are told");

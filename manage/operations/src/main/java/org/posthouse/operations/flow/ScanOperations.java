@@ -35,7 +35,7 @@ public final class ScanOperations {
     private static final String NO_ENGINE = "'posthouse scan setup' adds Rspamd and ClamAV";
 
     @Op(name = "scan engines", needs = VIEW_CLUSTER, help = "List the engines and their health.")
-    record ListEngines() implements OperationRequest<List<StatusReport.EngineStatus>> {
+    public record ListEngines() implements OperationRequest<List<StatusReport.EngineStatus>> {
         @Override
         public List<StatusReport.EngineStatus> run(Invocation call) throws IOException {
             return call.control().newest().engines();

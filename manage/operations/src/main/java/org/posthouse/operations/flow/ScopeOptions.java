@@ -9,7 +9,7 @@ import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.Failures;
 
 /// Selects a domain, a user, or by default the cluster.
-record ScopeOptions(
+public record ScopeOptions(
         @Arg(value = "--domain DOMAIN", help = "Only for this domain of ours (default: the whole cluster).")
         Optional<String> domain,
 

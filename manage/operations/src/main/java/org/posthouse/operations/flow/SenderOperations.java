@@ -35,14 +35,15 @@ import org.posthouse.services.text.TextTable;
 public final class SenderOperations {
     private static final String SENDERS = "An address, or a domain with its subdomains.";
 
-    record Row(String sender, String action) {}
+    public record Row(String sender, String action) {}
 
     @Op(
             name = "sender allow",
             needs = MANAGE_PEOPLE,
             is = CHANGE,
             help = "Never treat these senders' authenticated mail as spam. Viruses are still stopped.")
-    record Allow(@Arg(value = "SENDER", help = SENDERS) List<String> senders, ScopeOptions scope)
+    public record Allow(
+            @Arg(value = "SENDER", help = SENDERS) List<String> senders, ScopeOptions scope)
             implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
@@ -55,7 +56,8 @@ public final class SenderOperations {
             needs = MANAGE_PEOPLE,
             is = CHANGE,
             help = "Refuse these senders' mail (see scan-on-sender); with --user, file it in Junk.")
-    record Block(@Arg(value = "SENDER", help = SENDERS) List<String> senders, ScopeOptions scope)
+    public record Block(
+            @Arg(value = "SENDER", help = SENDERS) List<String> senders, ScopeOptions scope)
             implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
@@ -64,7 +66,7 @@ public final class SenderOperations {
     }
 
     @Op(name = "sender remove", needs = MANAGE_PEOPLE, is = CHANGE, help = "Take senders off a list.")
-    record Remove(@Arg("SENDER") List<String> senders, ScopeOptions scope) implements OperationRequest<Done> {
+    public record Remove(@Arg("SENDER") List<String> senders, ScopeOptions scope) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
             return change(call, scope, senders, Optional.empty());
@@ -72,7 +74,7 @@ public final class SenderOperations {
     }
 
     @Op(name = "sender list", needs = VIEW_PEOPLE, help = "Show the list of the cluster, a domain or a user.")
-    record ListAll(ScopeOptions scope) implements OperationRequest<List<Row>> {
+    public record ListAll(ScopeOptions scope) implements OperationRequest<List<Row>> {
         @Override
         public List<Row> run(Invocation call) throws IOException {
             return Owner.of(call, scope).list().entrySet().stream()

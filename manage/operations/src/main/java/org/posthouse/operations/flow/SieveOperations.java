@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.posthouse.admin.Operation.Kind.UPLOAD;
 import static org.posthouse.admin.Permission.MANAGE_PEOPLE;
 import static org.posthouse.admin.Permission.VIEW_PEOPLE;
+import static org.posthouse.admin.Restriction.USER_SCRIPTS;
 import static org.posthouse.operations.Arg.Mark.DOWNLOAD;
 import static org.posthouse.operations.Op.Trait.CHANGE;
 
@@ -91,7 +92,7 @@ public final class SieveOperations {
     }
 
     @Op(name = "sieve put", needs = MANAGE_PEOPLE, is = CHANGE, help = "Check a script, and store or replace it.")
-    record Put(
+    public record Put(
             @Arg(value = "OWNER", help = OWNER) String owner,
             @Arg(value = "FILE", kind = UPLOAD) Path file,
 
@@ -139,7 +140,7 @@ public final class SieveOperations {
     public record Source(String name, String script) {}
 
     @Op(name = "sieve get", needs = MANAGE_PEOPLE, help = "Print a script.")
-    record Get(
+    public record Get(
             @Arg(value = "OWNER", help = OWNER) String owner,
 
             @Arg(value = "NAME", help = "By default the user's active script.")
@@ -197,7 +198,7 @@ public final class SieveOperations {
     public record Listed(String owner, String name, int size, boolean active, Optional<ScriptError> lastError) {}
 
     @Op(name = "sieve list", needs = VIEW_PEOPLE, help = "List scripts, and a user's last error at delivery.")
-    record ListAll(
+    public record ListAll(
             @Arg(
                     value = "OWNER",
                     help = {OWNER, "By default all administrators' scripts."})
@@ -256,8 +257,14 @@ public final class SieveOperations {
         return ScriptClient.of(call.control(), user);
     }
 
-    @Op(name = "sieve activate", needs = MANAGE_PEOPLE, is = CHANGE, help = "Choose the script that runs for a user.")
-    record Activate(@Arg("USER") String user, @Arg("NAME") String name) implements OperationRequest<Done> {
+    @Op(
+            name = "sieve activate",
+            needs = MANAGE_PEOPLE,
+            restricted = USER_SCRIPTS,
+            is = CHANGE,
+            help = "Choose the script that runs for a user.")
+    public record Activate(
+            @Arg("USER") String user, @Arg("NAME") String name) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
             ScriptClient client = SieveOperations.user(call, user);
@@ -266,8 +273,13 @@ public final class SieveOperations {
         }
     }
 
-    @Op(name = "sieve deactivate", needs = MANAGE_PEOPLE, is = CHANGE, help = "Run none of a user's scripts.")
-    record Deactivate(@Arg("USER") String user) implements OperationRequest<Done> {
+    @Op(
+            name = "sieve deactivate",
+            needs = MANAGE_PEOPLE,
+            restricted = USER_SCRIPTS,
+            is = CHANGE,
+            help = "Run none of a user's scripts.")
+    public record Deactivate(@Arg("USER") String user) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
             ScriptClient client = SieveOperations.user(call, user);
@@ -277,7 +289,7 @@ public final class SieveOperations {
     }
 
     @Op(name = "sieve delete", aliases = "remove", needs = MANAGE_PEOPLE, is = CHANGE, help = "Delete a script.")
-    record Delete(
+    public record Delete(
             @Arg(value = "OWNER", help = OWNER) String owner,
             @Arg("NAME") String name) implements OperationRequest<Done> {
         @Override

@@ -44,7 +44,7 @@ public final class SpamOperations {
             is = {CHANGE, TASK, REPORT},
             help = "Find Rspamd and ClamAV on the nodes and add them to every virtual server, later ones too, or print"
                     + " the command that installs them. Exit status 1 if one is missing. The API needs --check.")
-    record Setup(
+    public record Setup(
             @Arg(value = "--check", help = "Report only; add nothing.")
             boolean check,
 
@@ -96,7 +96,7 @@ public final class SpamOperations {
     }
 
     @Op(name = "scan lessons", needs = VIEW_CLUSTER, help = "Show how far each node's spam filter has learnt.")
-    record ShowLessons() implements OperationRequest<List<SpamLearning.Status>> {
+    public record ShowLessons() implements OperationRequest<List<SpamLearning.Status>> {
         @Override
         public List<SpamLearning.Status> run(Invocation call) throws IOException {
             ClusterImage image = call.image();
@@ -142,7 +142,7 @@ public final class SpamOperations {
             needs = MANAGE_CLUSTER,
             is = {CHANGE, TEXT},
             help = "Teach the spam filter the newest " + Lessons.PER_MOVE_MAX + " messages of a user's folder.")
-    record Learn(
+    public record Learn(
             @Arg("USER") String user,
 
             @Arg(value = "MAILBOX", help = "The folder, e.g. INBOX.")

@@ -39,7 +39,7 @@ public final class TraceOperations {
     ///
     /// @param sender of the envelope
     /// @param from the address in the header; `""` if the trace lacks it, as also for `messageId`
-    record Message(String id, String sender, String from, String messageId, List<TraceLine> steps) {
+    public record Message(String id, String sender, String from, String messageId, List<TraceLine> steps) {
         /// @param steps oldest first
         static Message of(List<TraceLine> steps) {
             TraceLine first = steps.getFirst();
@@ -59,7 +59,7 @@ public final class TraceOperations {
     /// @param next the cursor of the next page; `""` if there is none
     /// @param keptSince earlier mail may be missing, in milliseconds since 1970; 0 if no accepted mail is traced
     /// @param gaps why else messages or steps may be missing
-    record Page(List<Message> messages, String next, long keptSince, List<String> gaps) implements Traced {
+    public record Page(List<Message> messages, String next, long keptSince, List<String> gaps) implements Traced {
         @Override
         public Page page() {
             return this;
@@ -75,7 +75,7 @@ public final class TraceOperations {
     }
 
     @Op(name = "trace", needs = TRACE, is = REPORT, help = "Show what happened to a message, from receipt to delivery.")
-    record Find(
+    public record Find(
             @Arg(
                     value = "--max",
                     byDefault = "20",

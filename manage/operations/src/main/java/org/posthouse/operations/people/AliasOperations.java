@@ -23,7 +23,7 @@ import org.posthouse.services.text.TextTable;
 @Topic(name = "alias", help = "Manage aliases. '@example.org' is a domain's catch-all.")
 public final class AliasOperations {
     @Op(name = "alias add", needs = MANAGE_PEOPLE, is = CHANGE, help = "Add an alias.")
-    record Add(
+    public record Add(
             @Arg(value = "ALIAS", help = "E.g. sales@example.org, or @example.org.")
             String alias,
 
@@ -41,7 +41,7 @@ public final class AliasOperations {
             needs = MANAGE_PEOPLE,
             is = CHANGE,
             help = "Replace an alias's recipients, creating it if needed.")
-    record Replace(
+    public record Replace(
             @Arg("ALIAS") String alias, @Arg("ADDRESS") List<String> targets) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
@@ -50,7 +50,7 @@ public final class AliasOperations {
     }
 
     @Op(name = "alias remove", needs = MANAGE_PEOPLE, is = CHANGE, help = "Remove an alias.")
-    record Remove(@Arg("ALIAS") String alias) implements OperationRequest<Done> {
+    public record Remove(@Arg("ALIAS") String alias) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
             return call.submitFor(image -> new RemoveAlias(address(image, alias)));

@@ -25,7 +25,7 @@ public final class ForwardOperations {
             needs = MANAGE_PEOPLE,
             is = CHANGE,
             help = "Set or replace a user's forward.")
-    record Replace(
+    public record Replace(
             @Arg(value = "--keep-copy", help = "Keep a copy in the user's mailbox.")
             boolean keepCopy,
 
@@ -42,7 +42,7 @@ public final class ForwardOperations {
     }
 
     @Op(name = "forward remove", needs = MANAGE_PEOPLE, is = CHANGE, help = "Stop forwarding a user's mail.")
-    record Remove(@Arg("USER") String user) implements OperationRequest<Done> {
+    public record Remove(@Arg("USER") String user) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
             return call.submitFor(image -> new AddressingCommand.RemoveForward(Accounts.address(image, user)));

@@ -74,9 +74,6 @@ final class ImportClient {
 
     Server server(String url, OldServerOptions options) throws IOException {
         Failures.requireLevel(image, Registry.LEVEL, "an import");
-        if (control.restricted()) {
-            throw new IOException("a restricted operator may not name an old server");
-        }
         return new Server(options.server(image, url), seal(options.secret()));
     }
 

@@ -5,6 +5,7 @@ import static org.posthouse.admin.Operation.Kind.SECRET;
 import static org.posthouse.admin.Operation.Kind.UPLOAD;
 import static org.posthouse.admin.Permission.MANAGE_CLUSTER;
 import static org.posthouse.admin.Permission.READ_MAIL;
+import static org.posthouse.admin.Restriction.OLD_SERVERS;
 import static org.posthouse.operations.Arg.Mark.LOCAL;
 import static org.posthouse.operations.Op.Trait.CHANGE;
 import static org.posthouse.operations.Op.Trait.REPORT;
@@ -49,7 +50,11 @@ public final class ImportOperations {
     record FromImap(
             UserSelection whom,
 
-            @Arg(value = "--from URL", kind = PLAIN, help = URL + " Default: the one of last time.")
+            @Arg(
+                    value = "--from URL",
+                    kind = PLAIN,
+                    restricted = OLD_SERVERS,
+                    help = URL + " Default: the one of last time.")
             Optional<String> from,
 
             @Arg(

@@ -61,7 +61,7 @@ public final class MailingListOperations {
     }
 
     @Op(name = "list add", needs = MANAGE_PEOPLE, is = CHANGE, help = "Create a list. Requires --owner.")
-    record Add(
+    public record Add(
             Terms terms,
             @Arg("LIST") String list,
 
@@ -92,7 +92,7 @@ public final class MailingListOperations {
     }
 
     @Op(name = "list add-member", needs = MANAGE_PEOPLE, is = CHANGE, help = "Add members to a list.")
-    record AddMember(
+    public record AddMember(
             @Arg("LIST") String list, @Arg("MEMBER") List<String> members) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
@@ -102,7 +102,7 @@ public final class MailingListOperations {
     }
 
     @Op(name = "list remove-member", needs = MANAGE_PEOPLE, is = CHANGE, help = "Remove members from a list.")
-    record RemoveMember(
+    public record RemoveMember(
             @Arg("LIST") String list, @Arg("MEMBER") List<String> members) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
@@ -112,7 +112,7 @@ public final class MailingListOperations {
     }
 
     @Op(name = "list remove", needs = MANAGE_PEOPLE, is = CHANGE, help = "Remove a list.")
-    record Remove(@Arg("LIST") String list) implements OperationRequest<Done> {
+    public record Remove(@Arg("LIST") String list) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
             return call.submitFor(image -> new AddressingCommand.RemoveList(Accounts.address(image, list)));

@@ -42,7 +42,7 @@ public final class SendAsOperations {
             needs = MANAGE_PEOPLE,
             is = CHANGE,
             help = "Let users, lists or LDAP groups send from an address. They get no access to its mail.")
-    record Grant(
+    public record Grant(
             @Arg(value = "ADDRESS", help = "A user, list or team mailbox.")
             String address,
 
@@ -69,7 +69,7 @@ public final class SendAsOperations {
     }
 
     @Op(name = "send-as revoke", needs = MANAGE_PEOPLE, is = CHANGE, help = "Revoke a grant, also in open sessions.")
-    record Revoke(
+    public record Revoke(
             @Arg("ADDRESS") String address,
             @Arg(value = "DELEGATE", count = "0..*") List<String> delegates,
 

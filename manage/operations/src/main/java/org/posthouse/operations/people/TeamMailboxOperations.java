@@ -94,7 +94,7 @@ public final class TeamMailboxOperations {
     }
 
     @Op(name = "mailbox add", needs = MANAGE_PEOPLE, is = CHANGE, help = "Add a team mailbox.")
-    record Add(
+    public record Add(
             @Arg(value = "ADDRESS", help = "E.g. info@example.org; or info, if there is one domain.")
             String address,
 
@@ -130,7 +130,7 @@ public final class TeamMailboxOperations {
             needs = READ_MAIL,
             is = CHANGE,
             help = "Turn a user into a team mailbox. The mail stays; the password and all sessions end.")
-    record Convert(@Arg("ADDRESS") String address, Team team) implements OperationRequest<Done> {
+    public record Convert(@Arg("ADDRESS") String address, Team team) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
             SendRight send = sendRight(team.send);
@@ -147,7 +147,7 @@ public final class TeamMailboxOperations {
             needs = MANAGE_PEOPLE,
             is = CHANGE,
             help = "Change how members send, or a team mailbox's name or quota.")
-    record Update(
+    public record Update(
             @Arg("ADDRESS") String address,
             @Arg(value = "--send HOW", help = SEND_HELP) Optional<String> send,
 
@@ -177,7 +177,7 @@ public final class TeamMailboxOperations {
     }
 
     @Op(name = "mailbox add-member", needs = MANAGE_PEOPLE, is = CHANGE, help = "Add members to a team mailbox.")
-    record AddMember(
+    public record AddMember(
             @Arg("ADDRESS") String address,
 
             @Arg(value = "MEMBER", count = "0..*", help = "Users, or lists of users.")
@@ -205,7 +205,7 @@ public final class TeamMailboxOperations {
             needs = MANAGE_PEOPLE,
             is = CHANGE,
             help = "Remove members from a team mailbox. Their open sessions lose it too.")
-    record RemoveMember(
+    public record RemoveMember(
             @Arg("ADDRESS") String address,
             @Arg(value = "MEMBER", count = "0..*") List<String> members,
 

@@ -4,6 +4,7 @@ import static org.posthouse.admin.Operation.Kind.SECRET;
 import static org.posthouse.admin.Permission.MANAGE_PEOPLE;
 import static org.posthouse.admin.Permission.RESET_PASSWORD;
 import static org.posthouse.admin.Permission.VIEW_PEOPLE;
+import static org.posthouse.admin.Restriction.PASSWORD_TESTS;
 import static org.posthouse.operations.Op.Trait.CHANGE;
 import static org.posthouse.operations.Op.Trait.REPORT;
 
@@ -119,7 +120,7 @@ public final class UserDetailOperations {
             needs = MANAGE_PEOPLE,
             is = CHANGE,
             help = "Change a user's address. Mail, rights and settings follow; the old address stays as an alias.")
-    record Rename(
+    public record Rename(
             @Arg("ADDRESS") String address,
 
             @Arg(value = "NEW", help = "A free address, or one of the user's aliases.")
@@ -145,7 +146,7 @@ public final class UserDetailOperations {
             needs = MANAGE_PEOPLE,
             is = CHANGE,
             help = "Set a user's full name, which webmail and JMAP clients put into From.")
-    record SetName(
+    public record SetName(
             @Arg("ADDRESS") String address,
 
             @Arg(value = "NAME", help = "E.g. 'Ann Lee'; '' removes it.")
@@ -161,11 +162,12 @@ public final class UserDetailOperations {
     @Op(
             name = "user test-password",
             needs = RESET_PASSWORD,
+            restricted = PASSWORD_TESTS,
             is = {CHANGE, REPORT},
             help = "Test whether a mail program could log in, and say why not. The password is prompted for, or read"
                     + " from standard input. A wrong one counts as a failed login.",
             footer = {"Exit status:", "  0   the login would succeed", "  3   it would fail"})
-    record TestPassword(
+    public record TestPassword(
             @Arg(value = "ADDRESS", help = "The login name.")
             String address,
 
@@ -177,9 +179,6 @@ public final class UserDetailOperations {
             ClusterControl control = call.control();
             ClusterImage image = call.image();
             Failures.requireLevel(image, ClusterImage.RULES_LEVEL, "a password test");
-            if (control.restricted()) {
-                throw Failures.refused("a restricted operator may not test passwords");
-            }
             User user = byLoginName(image, address);
             control.requireAccount(user.address());
             String secret = password.isPresent() ? password.get() : Prompts.password();

@@ -34,7 +34,7 @@ import org.posthouse.wire.LogText;
 
 @Topic(name = "user")
 public final class UserFileOperations {
-    record Report(
+    public record Report(
             String format,
             boolean applied,
             long added,
@@ -50,7 +50,7 @@ public final class UserFileOperations {
             is = {CHANGE, TASK},
             help = "Add and change users from CSV (also Microsoft's and Google's), a list of addresses, LDIF,"
                     + " a Dovecot passwd-file or a Postfix virtual table. If a row is invalid, nothing changes.")
-    record ImportUsers(
+    public record ImportUsers(
             @Arg(
                     value = "FILE",
                     kind = UPLOAD,
@@ -159,7 +159,7 @@ public final class UserFileOperations {
             needs = VIEW_PEOPLE,
             is = TEXT,
             help = "Print all users as CSV, to edit and import again.")
-    record ExportUsers(
+    public record ExportUsers(
             @Arg(
                     value = "--hashes",
                     is = LOCAL,

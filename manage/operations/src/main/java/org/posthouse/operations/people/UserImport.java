@@ -28,7 +28,7 @@ import org.posthouse.wire.LogText;
 
 /// What a table of users would change in the cluster: all rows are checked, as the cluster will, before any password
 /// is hashed.
-final class UserImport {
+public final class UserImport {
     private static final int ALIAS_DEPTH_MAX = 50;
 
     /// A smaller number without a unit is not meant as bytes.
@@ -56,7 +56,7 @@ final class UserImport {
             boolean strictPasswords) {}
 
     /// @param action `add`, `change`, `unchanged` or `error`
-    record Outcome(int line, String address, String action, List<String> details) {}
+    public record Outcome(int line, String address, String action, List<String> details) {}
 
     private final ClusterImage image;
     private final Options options;

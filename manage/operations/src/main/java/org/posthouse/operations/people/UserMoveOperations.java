@@ -3,6 +3,7 @@ package org.posthouse.operations.people;
 import static org.posthouse.admin.Operation.Kind.PLAIN;
 import static org.posthouse.admin.Permission.MANAGE_CLUSTER;
 import static org.posthouse.admin.Permission.READ_MAIL;
+import static org.posthouse.admin.Restriction.OLD_SERVERS;
 import static org.posthouse.operations.Op.Trait.CHANGE;
 import static org.posthouse.operations.Op.Trait.TASK;
 
@@ -23,6 +24,7 @@ public final class UserMoveOperations {
     @Op(
             name = "user point",
             needs = READ_MAIL,
+            restricted = OLD_SERVERS,
             is = {CHANGE, TASK},
             help = "Have existing users work at their old server, through the front ends, until"
                     + " 'move-in'. Mail that only this cluster has is copied there.")

@@ -8,6 +8,7 @@ import static org.posthouse.admin.Permission.MANAGE_PEOPLE;
 import static org.posthouse.admin.Permission.READ_MAIL;
 import static org.posthouse.admin.Permission.RESET_PASSWORD;
 import static org.posthouse.admin.Permission.VIEW_PEOPLE;
+import static org.posthouse.admin.Restriction.OLD_SERVERS;
 import static org.posthouse.operations.Op.Trait.CHANGE;
 import static org.posthouse.operations.Op.Trait.TASK;
 import static org.posthouse.operations.Op.Trait.TEXT;
@@ -98,7 +99,7 @@ public final class UserOperations {
             is = {CHANGE, TEXT},
             help = "Add a user. The password is prompted for, or read from standard input. With --from, import"
                     + " all users of a file, or none if a row is invalid.")
-    record Add(
+    public record Add(
             @Arg(value = "ADDRESS", help = "E.g. ann@example.org; or ann, if there is one domain.")
             Optional<String> address,
 
@@ -124,6 +125,7 @@ public final class UserOperations {
                     value = "--at URL",
                     kind = PLAIN,
                     needs = READ_MAIL,
+                    restricted = OLD_SERVERS,
                     help = "The user works at an old server, with its password, until 'move-in':"
                             + " imaps://HOST[:PORT].")
             Optional<String> at,
@@ -199,7 +201,7 @@ public final class UserOperations {
             needs = RESET_PASSWORD,
             is = {CHANGE, TEXT},
             help = "Set a user's password. It is prompted for, or read from standard input.")
-    record ChangePassword(@Arg("ADDRESS") String address, Password password) implements OperationRequest<Done> {
+    public record ChangePassword(@Arg("ADDRESS") String address, Password password) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
             String user = Accounts.address(call.control(), address);
@@ -208,7 +210,7 @@ public final class UserOperations {
     }
 
     @Op(name = "user quota", needs = MANAGE_PEOPLE, is = CHANGE, help = "Set a user's storage quota.")
-    record Quota(
+    public record Quota(
             @Arg("ADDRESS") String address,
 
             @Arg(value = "SIZE", count = "1..2", help = "E.g. " + ByteSize.FORM + ".")
@@ -293,7 +295,7 @@ public final class UserOperations {
     }
 
     @Op(name = "user enable", needs = MANAGE_PEOPLE, is = CHANGE, help = "Enable a disabled user.")
-    record Enable(@Arg("ADDRESS") String address) implements OperationRequest<Done> {
+    public record Enable(@Arg("ADDRESS") String address) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
             return call.submitFor(image -> new SetEnabled(Accounts.address(image, address), true));
@@ -305,7 +307,7 @@ public final class UserOperations {
             needs = MANAGE_PEOPLE,
             is = CHANGE,
             help = "Block a user's logins and reject new mail. Stored mail is kept.")
-    record Disable(
+    public record Disable(
             @Arg(value = "--accept-mail", help = "Block logins only; new mail is still delivered.")
             boolean acceptMail,
 
@@ -322,7 +324,7 @@ public final class UserOperations {
             needs = RESET_PASSWORD,
             is = CHANGE,
             help = "End all sessions of a user, as a new password does. The user can log in again.")
-    record SignOut(@Arg("ADDRESS") String address) implements OperationRequest<Done> {
+    public record SignOut(@Arg("ADDRESS") String address) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
             return call.submitFor(image -> new AccessCommand.SignOut(Accounts.address(image, address)));
@@ -483,7 +485,7 @@ public final class UserOperations {
     }
 
     @Op(name = "user list", needs = VIEW_PEOPLE, help = "List the users, with space used and last login.")
-    record ListAll(
+    public record ListAll(
             @Arg(value = "ADDRESS", count = "0..*", help = "Only these users.")
             List<String> addresses,
 
@@ -530,7 +532,7 @@ public final class UserOperations {
             is = {CHANGE, TEXT},
             help = "Remove a user. The mail is kept for 14 days for 'restore', then deleted. A new user with"
                     + " the same address inherits nothing.")
-    record Remove(
+    public record Remove(
             @Arg("ADDRESS") String address,
 
             @Arg(value = "--keep", help = "Keep the mail until it is deleted by --delete-now.")
@@ -563,7 +565,7 @@ public final class UserOperations {
             needs = MANAGE_PEOPLE,
             is = {CHANGE, TEXT},
             help = "Restore a removed user with mail and password; see 'list --removed'.")
-    record Restore(
+    public record Restore(
             @Arg(value = "ADDRESS", help = "The user's address, or a name from the last column of 'list --removed'.")
             String address,
 

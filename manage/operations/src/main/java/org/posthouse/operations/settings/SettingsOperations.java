@@ -33,7 +33,7 @@ public final class SettingsOperations {
     private static final int SUGGESTED_MAX = 6;
 
     /// What `set --json` prints.
-    record Changed(String name, String from, String to, String applies, boolean dryRun) {}
+    public record Changed(String name, String from, String to, String applies, boolean dryRun) {}
 
     @Op(name = "settings list", needs = VIEW_CLUSTER, help = "List the settings with their values.")
     record ListAll(
@@ -99,7 +99,7 @@ public final class SettingsOperations {
     }
 
     @Op(name = "settings set", needs = MANAGE_CLUSTER, is = CHANGE, help = "Change a setting.")
-    record Put(
+    public record Put(
             @Arg(value = "--dry-run", help = "Show what would change, without changing it.")
             boolean dryRun,
 

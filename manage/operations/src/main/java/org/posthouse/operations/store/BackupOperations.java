@@ -3,6 +3,7 @@ package org.posthouse.operations.store;
 import static org.posthouse.admin.Permission.MANAGE_CLUSTER;
 import static org.posthouse.admin.Permission.READ_MAIL;
 import static org.posthouse.admin.Permission.VIEW_CLUSTER;
+import static org.posthouse.admin.Restriction.BACKUPS;
 import static org.posthouse.operations.Arg.Mark.LOCAL;
 import static org.posthouse.operations.Op.Trait.CHANGE;
 import static org.posthouse.operations.Op.Trait.LOCAL_ONLY;
@@ -50,6 +51,7 @@ public final class BackupOperations {
     @Op(
             name = "backup setup",
             needs = MANAGE_CLUSTER,
+            restricted = BACKUPS,
             is = {CHANGE, LOCAL_ONLY},
             help = {
                 "Set where backups go, when they are made, and how many are kept.",
@@ -163,6 +165,7 @@ public final class BackupOperations {
     @Op(
             name = "backup confirm-key",
             needs = MANAGE_CLUSTER,
+            restricted = BACKUPS,
             is = {CHANGE, LOCAL_ONLY},
             help = "Finish the set-up: try the copy of the key that you keep elsewhere, typed or from --key-file.")
     record ConfirmKey(BackupOptions options) implements BackupOperation {
@@ -181,6 +184,7 @@ public final class BackupOperations {
     @Op(
             name = "backup run",
             needs = MANAGE_CLUSTER,
+            restricted = BACKUPS,
             is = {CHANGE, TASK},
             help = {
                 "Make a restore point now, while mail goes on.",
@@ -210,6 +214,7 @@ public final class BackupOperations {
     @Op(
             name = "backup list",
             needs = VIEW_CLUSTER,
+            restricted = BACKUPS,
             help = "List the restore points, or all folders of a user that they have.")
     record ListAll(
             BackupOptions.From from,
@@ -230,6 +235,7 @@ public final class BackupOperations {
     @Op(
             name = "backup drill",
             needs = MANAGE_CLUSTER,
+            restricted = BACKUPS,
             is = {CHANGE, TASK},
             help = {
                 "Restore the newest point into a scratch store and compare it with the live mail.",
@@ -250,6 +256,7 @@ public final class BackupOperations {
     @Op(
             name = "backup check",
             needs = MANAGE_CLUSTER,
+            restricted = BACKUPS,
             is = {CHANGE, TASK},
             help = "Read every object of every restore point and compare its checksum.")
     record Check(BackupOptions.From from) implements BackupOperation {
@@ -262,6 +269,7 @@ public final class BackupOperations {
     @Op(
             name = "backup forget",
             needs = MANAGE_CLUSTER,
+            restricted = BACKUPS,
             is = {CHANGE, LOCAL_ONLY},
             help = "Give up a restore point before it expires.")
     record Forget(

@@ -18,7 +18,6 @@ import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Node;
 import org.posthouse.cluster.Registry;
-import org.posthouse.http.ProblemType;
 import org.posthouse.link.Link;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Invocation;
@@ -71,9 +70,6 @@ public record BackupOptions(
 
     BackupResult run(Invocation call, Optional<String> location, String key, BackupRequest.Job job) throws IOException {
         ClusterImage image = call.image();
-        if (call.control().restricted()) {
-            throw Failures.of(ProblemType.FORBIDDEN, "a restricted operator may not back up or restore");
-        }
         Failures.requireLevel(image, Registry.LEVEL, "a backup or restore");
         if (onlyMissing(job)) {
             Failures.requireLevel(image, ClusterImage.NEIGHBOURS_LEVEL, "--missing");

@@ -39,9 +39,6 @@ final class ComplianceClient {
         this.image = call.image();
         this.calls = call.control().calls().startingFrom(image);
         Failures.requireLevel(image, ClusterImage.RULES_LEVEL, "this command");
-        if (call.control().restricted()) {
-            throw Failures.refused("a restricted operator may not read or write users' mail");
-        }
     }
 
     ClusterImage image() {

@@ -1,6 +1,7 @@
 package org.posthouse.operations.store;
 
 import static org.posthouse.admin.Permission.MANAGE_HOLDS;
+import static org.posthouse.admin.Restriction.USER_MAIL;
 import static org.posthouse.operations.Op.Trait.CHANGE;
 
 import java.io.IOException;
@@ -73,8 +74,13 @@ public final class HoldOperations {
         return users.stream().map(User::address).collect(Collectors.joining(", "));
     }
 
-    @Op(name = "hold add", needs = MANAGE_HOLDS, is = CHANGE, help = "Put users on legal hold, or cancel its release.")
-    record Add(
+    @Op(
+            name = "hold add",
+            needs = MANAGE_HOLDS,
+            restricted = USER_MAIL,
+            is = CHANGE,
+            help = "Put users on legal hold, or cancel its release.")
+    public record Add(
             @Arg("USER") List<String> users,
 
             @Arg(value = "--reason TEXT", byDefault = "", help = "Such as the case's name.")
@@ -99,9 +105,10 @@ public final class HoldOperations {
     @Op(
             name = "hold release",
             needs = MANAGE_HOLDS,
+            restricted = USER_MAIL,
             is = CHANGE,
             help = "End a hold in " + RELEASE_DAYS + " days, and then delete what it has preserved.")
-    record Release(
+    public record Release(
             @Arg("USER") List<String> users,
 
             @Arg(value = "--delete-now", help = "End it at once. This cannot be undone.")
@@ -132,7 +139,7 @@ public final class HoldOperations {
     /// @param messages that were deleted and are preserved
     /// @param bytes of those, and of the items
     /// @param items preserved versions of events, tasks and contacts
-    record HeldUser(
+    public record HeldUser(
             String user,
             String storedAs,
             boolean removed,
@@ -145,8 +152,12 @@ public final class HoldOperations {
             long bytes,
             long items) {}
 
-    @Op(name = "hold list", needs = MANAGE_HOLDS, help = "List the holds, and how much deleted mail each preserves.")
-    record ListAll() implements OperationRequest<List<HeldUser>> {
+    @Op(
+            name = "hold list",
+            needs = MANAGE_HOLDS,
+            restricted = USER_MAIL,
+            help = "List the holds, and how much deleted mail each preserves.")
+    public record ListAll() implements OperationRequest<List<HeldUser>> {
         @Override
         public List<HeldUser> run(Invocation call) throws IOException {
             ComplianceClient client = new ComplianceClient(call);

@@ -1,6 +1,7 @@
 package org.posthouse.operations.store;
 
 import static org.posthouse.admin.Permission.SEARCH_MAIL;
+import static org.posthouse.admin.Restriction.USER_MAIL;
 import static org.posthouse.operations.Arg.Mark.DOWNLOAD;
 import static org.posthouse.operations.Op.Trait.CHANGE;
 import static org.posthouse.operations.Op.Trait.TASK;
@@ -71,7 +72,7 @@ public final class MailOperations {
     private MailOperations() {}
 
     /// @param held whether it was deleted, and a legal hold has preserved it
-    record Match(
+    public record Match(
             String user,
             String id,
             String folder,
@@ -97,7 +98,8 @@ public final class MailOperations {
 
     /// @param skipped users who may do more than the caller
     /// @param messages the newest, up to `--max`
-    record Found(long count, long bytes, int users, List<String> skipped, List<Match> messages) implements Outcome {
+    public record Found(long count, long bytes, int users, List<String> skipped, List<Match> messages)
+            implements Outcome {
         @Override
         public String toString() {
             TextTable table = new TextTable("USER", "ID", "FOLDER", "RECEIVED", "FROM", "SUBJECT");
@@ -112,7 +114,7 @@ public final class MailOperations {
 
     /// @param state `running`, `cancelled` or `done`
     /// @param unreadable messages that were skipped because they are damaged
-    record RemovalJob(String id, String by, long startedSeconds, String state, long removed, long unreadable)
+    public record RemovalJob(String id, String by, long startedSeconds, String state, long removed, long unreadable)
             implements Outcome {
         static RemovalJob of(List<Summary> parts) {
             Summary first = Collections.min(parts, Comparator.comparing(Summary::phase));
@@ -188,9 +190,10 @@ public final class MailOperations {
     @Op(
             name = "mail search",
             needs = SEARCH_MAIL,
+            restricted = USER_MAIL,
             is = TASK,
             help = "List the messages that meet all conditions, including those that a legal hold preserves.")
-    record Search(MailSelection which, QuarantineOperations.Max max) implements OperationRequest<Found> {
+    public record Search(MailSelection which, QuarantineOperations.Max max) implements OperationRequest<Found> {
         @Override
         public Found run(Invocation call) throws IOException {
             return search(call, which, true, max.value());
@@ -198,10 +201,14 @@ public final class MailOperations {
     }
 
     /// @param source its first 64 kB; `""` if it was saved
-    record Source(Match message, String source) {}
+    public record Source(Match message, String source) {}
 
-    @Op(name = "mail show", needs = SEARCH_MAIL, help = "Print or save a message. It stays unread for its user.")
-    record Show(
+    @Op(
+            name = "mail show",
+            needs = SEARCH_MAIL,
+            restricted = USER_MAIL,
+            help = "Print or save a message. It stays unread for its user.")
+    public record Show(
             @Arg("USER") String name,
 
             @Arg(value = "ID", help = "As listed by mail search.")
@@ -259,10 +266,14 @@ public final class MailOperations {
         }
     }
 
-    record FolderSize(String name, String specialUse, long messages, long bytes) {}
+    public record FolderSize(String name, String specialUse, long messages, long bytes) {}
 
-    @Op(name = "mail folders", needs = SEARCH_MAIL, help = "List a user's folders with their sizes.")
-    record ListFolders(@Arg("USER") String name) implements OperationRequest<List<FolderSize>> {
+    @Op(
+            name = "mail folders",
+            needs = SEARCH_MAIL,
+            restricted = USER_MAIL,
+            help = "List a user's folders with their sizes.")
+    public record ListFolders(@Arg("USER") String name) implements OperationRequest<List<FolderSize>> {
         @Override
         public List<FolderSize> run(Invocation call) throws IOException {
             ComplianceClient client = new ComplianceClient(call);
@@ -285,9 +296,10 @@ public final class MailOperations {
     @Op(
             name = "mail remove",
             needs = SEARCH_MAIL,
+            restricted = USER_MAIL,
             is = {CHANGE, TASK},
             help = "Delete the messages that meet all conditions. Without --yes, only show them.")
-    record Remove(
+    public record Remove(
             MailSelection which,
             QuarantineOperations.Max max,
 
@@ -365,8 +377,8 @@ public final class MailOperations {
                 .toList();
     }
 
-    @Op(name = "mail jobs", needs = SEARCH_MAIL, help = "List running and recent removals.")
-    record ListJobs() implements OperationRequest<List<RemovalJob>> {
+    @Op(name = "mail jobs", needs = SEARCH_MAIL, restricted = USER_MAIL, help = "List running and recent removals.")
+    public record ListJobs() implements OperationRequest<List<RemovalJob>> {
         @Override
         public List<RemovalJob> run(Invocation call) throws IOException {
             return jobs(new ComplianceClient(call), new ComplianceRequest.ListRemovals());
@@ -384,9 +396,10 @@ public final class MailOperations {
     @Op(
             name = "mail cancel",
             needs = SEARCH_MAIL,
+            restricted = USER_MAIL,
             is = CHANGE,
             help = "Stop a removal. What it has removed stays removed.")
-    record Cancel(@Arg("ID") String id) implements OperationRequest<RemovalJob> {
+    public record Cancel(@Arg("ID") String id) implements OperationRequest<RemovalJob> {
         @Override
         public RemovalJob run(Invocation call) throws IOException {
             ComplianceClient client = new ComplianceClient(call);

@@ -78,7 +78,7 @@ public final class QuarantineOperations {
     }
 
     @Op(name = "quarantine list", needs = VIEW_QUARANTINE, help = "List messages, newest first.")
-    record ListAll(
+    public record ListAll(
             Which which,
             Max max,
             @Arg(value = "--csv", help = "Print CSV.") boolean csv,
@@ -165,7 +165,7 @@ public final class QuarantineOperations {
             needs = MANAGE_QUARANTINE,
             is = CHANGE,
             help = "Deliver messages to their recipients, without scanning them again.")
-    record Release(
+    public record Release(
             Which which,
 
             @Arg(
@@ -198,7 +198,7 @@ public final class QuarantineOperations {
             needs = MANAGE_QUARANTINE,
             is = CHANGE,
             help = "Delete messages for good, or only for --recipient. Nobody is notified.")
-    record Delete(Which which) implements OperationRequest<DoneCount> {
+    public record Delete(Which which) implements OperationRequest<DoneCount> {
         @Override
         public DoneCount run(Invocation call) throws IOException {
             QuarantineClient client = new QuarantineClient(call);

@@ -3,6 +3,7 @@ package org.posthouse.operations.store;
 import static org.posthouse.admin.Operation.Kind.PLAIN;
 import static org.posthouse.admin.Permission.MANAGE_CLUSTER;
 import static org.posthouse.admin.Permission.READ_MAIL;
+import static org.posthouse.admin.Restriction.BACKUPS;
 import static org.posthouse.operations.Op.Trait.CHANGE;
 import static org.posthouse.operations.Op.Trait.LOCAL_ONLY;
 import static org.posthouse.operations.Op.Trait.TASK;
@@ -143,6 +144,7 @@ public final class RestoreOperations {
     @Op(
             name = "restore folder",
             needs = READ_MAIL,
+            restricted = BACKUPS,
             is = {CHANGE, TASK},
             help = {"Restore a folder and those below it.", WHERE},
             footer = "%nExample: posthouse restore folder ann Projects/2026 --at 3d")
@@ -167,6 +169,7 @@ public final class RestoreOperations {
     @Op(
             name = "restore mailbox",
             needs = READ_MAIL,
+            restricted = BACKUPS,
             is = {CHANGE, TASK},
             help = {"Restore all folders of a user.", WHERE})
     record Mailbox(BackupOptions.From from, When when, FolderPlace where, Who who) implements BackupOperation {
@@ -179,6 +182,7 @@ public final class RestoreOperations {
     @Op(
             name = "restore message",
             needs = READ_MAIL,
+            restricted = BACKUPS,
             is = {CHANGE, TASK},
             help = {"Find a message by words and put it back into its folder.", "If several match, they are listed."})
     record Message(
@@ -211,6 +215,7 @@ public final class RestoreOperations {
     @Op(
             name = "restore server",
             needs = MANAGE_CLUSTER,
+            restricted = BACKUPS,
             is = {CHANGE, TASK},
             help = {
                 "Restore all mail of a virtual server.",
@@ -233,6 +238,7 @@ public final class RestoreOperations {
     @Op(
             name = "restore cluster",
             needs = MANAGE_CLUSTER,
+            restricted = BACKUPS,
             is = {CHANGE, LOCAL_ONLY},
             help = {
                 "Restore users, settings, keys and all mail into a new cluster.",

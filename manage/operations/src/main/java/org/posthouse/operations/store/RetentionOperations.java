@@ -3,6 +3,7 @@ package org.posthouse.operations.store;
 import static org.posthouse.admin.Operation.Kind.PLAIN;
 import static org.posthouse.admin.Permission.MANAGE_PEOPLE;
 import static org.posthouse.admin.Permission.VIEW_PEOPLE;
+import static org.posthouse.admin.Restriction.USER_MAIL;
 import static org.posthouse.operations.Op.Trait.CHANGE;
 import static org.posthouse.operations.Op.Trait.TASK;
 
@@ -93,7 +94,7 @@ public final class RetentionOperations {
 
     /// @param applied false for a preview
     /// @param expiring up to `--max`, the most messages first
-    record Effect(boolean applied, long messages, long bytes, long users, List<Expiring> expiring) {
+    public record Effect(boolean applied, long messages, long bytes, long users, List<Expiring> expiring) {
         @Override
         public String toString() {
             TextTable table = new TextTable("USER", "RULE", "DAYS", "MESSAGES", "SIZE");
@@ -164,9 +165,10 @@ public final class RetentionOperations {
     @Op(
             name = "retention set",
             needs = MANAGE_PEOPLE,
+            restricted = USER_MAIL,
             is = {CHANGE, TASK},
             help = "Set how long mail stays in a folder, counted from when it got there.")
-    record SetRule(
+    public record SetRule(
             @Arg(value = "FOLDER", kind = PLAIN, help = FOLDER)
             String folder,
 
@@ -192,9 +194,10 @@ public final class RetentionOperations {
     @Op(
             name = "retention remove",
             needs = MANAGE_PEOPLE,
+            restricted = USER_MAIL,
             is = {CHANGE, TASK},
             help = "Remove a rule. A wider one may then apply.")
-    record RemoveRule(
+    public record RemoveRule(
             @Arg(value = "FOLDER", kind = PLAIN, help = "As listed.")
             String folder,
 
@@ -224,9 +227,10 @@ public final class RetentionOperations {
     @Op(
             name = "retention preview",
             needs = MANAGE_PEOPLE,
+            restricted = USER_MAIL,
             is = TASK,
             help = "Show what the rules will delete in the next days.")
-    record Preview(
+    public record Preview(
             Scope scope,
 
             @Arg(value = "--days N", byDefault = "7", help = "Look so far ahead. Default: 7.")
@@ -247,10 +251,10 @@ public final class RetentionOperations {
     /// `domain` and `user` are both `""` for the cluster.
     ///
     /// @param days 0 for never
-    record ListedRule(String domain, String user, String folder, int days) {}
+    public record ListedRule(String domain, String user, String folder, int days) {}
 
     @Op(name = "retention list", needs = VIEW_PEOPLE, help = "List the rules.")
-    record ListAll() implements OperationRequest<List<ListedRule>> {
+    public record ListAll() implements OperationRequest<List<ListedRule>> {
         @Override
         public List<ListedRule> run(Invocation call) throws IOException {
             ClusterImage image = call.image();

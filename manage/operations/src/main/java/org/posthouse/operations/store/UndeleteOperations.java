@@ -3,6 +3,7 @@ package org.posthouse.operations.store;
 import static org.posthouse.admin.Operation.Kind.PLAIN;
 import static org.posthouse.admin.Permission.MANAGE_PEOPLE;
 import static org.posthouse.admin.Permission.READ_MAIL;
+import static org.posthouse.admin.Restriction.USER_MAIL;
 import static org.posthouse.operations.Op.Trait.CHANGE;
 import static org.posthouse.operations.Op.Trait.TASK;
 
@@ -102,7 +103,11 @@ public final class UndeleteOperations {
         }
     }
 
-    @Op(name = "undelete list", needs = READ_MAIL, help = "List deleted mail, events and contacts, the latest first.")
+    @Op(
+            name = "undelete list",
+            needs = READ_MAIL,
+            restricted = USER_MAIL,
+            help = "List deleted mail, events and contacts, the latest first.")
     record ListAll(
             Which which,
 
@@ -145,6 +150,7 @@ public final class UndeleteOperations {
     @Op(
             name = "undelete restore",
             needs = MANAGE_PEOPLE,
+            restricted = USER_MAIL,
             is = {CHANGE, TASK},
             help = "Put deleted mail back, with its flags and dates, and deleted events and contacts.")
     record Restore(

@@ -58,7 +58,7 @@ public final class ValidateOperations {
                 "  2   wrong arguments",
                 "  3   a rule of severity error is broken; with --compare, something changed"
             })
-    record Validate(
+    public record Validate(
             @Arg(
                     value = "--inventory FILE",
                     kind = UPLOAD,
