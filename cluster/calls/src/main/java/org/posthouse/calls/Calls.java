@@ -81,10 +81,6 @@ public final class Calls {
         }
     }
 
-    public Background background() {
-        return ownerWait.background();
-    }
-
     /// Makes a call at its target.
     ///
     /// @throws CallRefusedException if the call was refused

@@ -11,7 +11,6 @@ import java.util.function.Predicate;
 import org.posthouse.calendars.files.BatchImport;
 import org.posthouse.calendars.files.ImportBatch;
 import org.posthouse.calendars.files.ItemImport;
-import org.posthouse.calls.OwnerWait;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.directory.DirectoryImage.User;
@@ -85,7 +84,8 @@ final class ImportJob {
                 new UserMail.Local(store, this::wanted),
                 user.address(),
                 user.storedAs(),
-                new OwnerWait(node.background(), Duration.ofMinutes(2)));
+                Duration.ofMinutes(2),
+                store.source().runtime());
         if (node.image().featureLevel() >= ClusterImage.THROUGHPUT_LEVEL) {
             mail.compressBodies();
         }

@@ -22,12 +22,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.posthouse.calls.OwnerWait;
 import org.posthouse.directory.OAuthClient;
 import org.posthouse.directory.OAuthCredentials;
 import org.posthouse.jobs.Background;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.DeletedMail;
+import org.posthouse.mailstore.StoreRuntime;
 import org.posthouse.mailstore.StoreService;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.mailstore.index.StoreMemory;
@@ -351,7 +351,8 @@ class AccountSyncTest {
                 new UserMail.Local(store, () -> inbox.mail.size() < 2),
                 user,
                 user,
-                new OwnerWait(Background.system(), Duration.ZERO));
+                Duration.ZERO,
+                StoreRuntime.system());
         assertThatThrownBy(() -> new AccountSync(
                                 LocalMail.NODE,
                                 server,

@@ -7,10 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.posthouse.calls.OwnerWait;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.VirtualServer;
-import org.posthouse.jobs.Background;
 import org.posthouse.link.Link;
 import org.posthouse.link.call.Codec;
 import org.posthouse.link.call.LinkCall;
@@ -18,6 +16,7 @@ import org.posthouse.link.call.Offer;
 import org.posthouse.link.call.RequestCodec;
 import org.posthouse.mailstore.HeldMail;
 import org.posthouse.mailstore.Mailbox;
+import org.posthouse.mailstore.StoreRuntime;
 import org.posthouse.mailstore.StoreService;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.mailstore.remote.StoreAnswers;
@@ -83,7 +82,8 @@ record SalvageHomes(
                                 request -> send(server, request),
                                 account,
                                 account,
-                                new OwnerWait(Background.system(), CALL.timeout()))));
+                                CALL.timeout(),
+                                StoreRuntime.system())));
     }
 
     private byte[] send(String group, byte[] request) throws IOException {

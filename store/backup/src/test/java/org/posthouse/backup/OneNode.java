@@ -19,7 +19,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.posthouse.calls.Calls;
-import org.posthouse.calls.OwnerWait;
 import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FirstPlan;
@@ -48,6 +47,7 @@ import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.StoreRuntime;
 import org.posthouse.mailstore.StoreService;
 import org.posthouse.mailstore.StoreSettings;
 import org.posthouse.mailstore.UserMail;
@@ -295,7 +295,7 @@ public final class OneNode implements LocalNode, AutoCloseable {
             beforeEachRequest.run();
             return true;
         });
-        return new UserMail(owner, storedAs, storedAs, new OwnerWait(Background.system(), Duration.ofSeconds(30)));
+        return new UserMail(owner, storedAs, storedAs, Duration.ofSeconds(30), StoreRuntime.system());
     }
 
     @Override

@@ -15,7 +15,6 @@ import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.StoreException.Kind;
 import org.posthouse.mailstore.apply.ArticleNumbers;
-import org.posthouse.wire.TrustedClock;
 
 /// Makes, changes and removes public folders, for operators and control messages: no rights are checked. The caller
 /// has made sure of feature level 13. A refusal is a [StoreException] whose message says why.
@@ -60,7 +59,7 @@ public final class FolderChanges {
         check(folder.id(), before, settings);
         List<Annotation> changes = settings.changesSince(before);
         if (!settings.newsgroup().equals(before.newsgroup())) {
-            String now = Long.toString(TrustedClock.system().latest().getEpochSecond());
+            String now = Long.toString(store.source().runtime().clock().latest().getEpochSecond());
             changes.add(new Annotation(
                     FolderSettings.NEWSGROUP_SINCE, settings.newsgroup().isEmpty() ? null : now));
             noteNumber(folder);

@@ -2,7 +2,6 @@ package org.posthouse.mailstore;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -22,8 +21,6 @@ public final class FolderWriter implements AutoCloseable {
 
     /// What a message counts besides its bytes, which also bounds their number.
     private static final int ROW_BYTES = 500;
-
-    private static final SecureRandom STAGED_IDS = new SecureRandom();
 
     private final UserMail mail;
     private final long uidNext;
@@ -71,7 +68,7 @@ public final class FolderWriter implements AutoCloseable {
         if (piece.length < Limits.INLINE_BYTES_MAX) {
             return new NewBody.Inline(piece);
         }
-        long id = STAGED_IDS.nextLong();
+        long id = mail.runtime().random().nextLong();
         long length = 0;
         CRC32C sum = new CRC32C();
         for (; piece.length > 0; piece = body.readNBytes(Limits.INLINE_BYTES_MAX)) {
@@ -126,7 +123,8 @@ public final class FolderWriter implements AutoCloseable {
         messages.clear();
         memos.clear();
         bytes = 0;
-        underWay = CompletableFuture.supplyAsync(() -> commit(action), Thread::startVirtualThread);
+        underWay = CompletableFuture.supplyAsync(
+                () -> commit(action), mail.runtime().background().threads("import"));
     }
 
     private Action.Appended commit(Action.Import action) {

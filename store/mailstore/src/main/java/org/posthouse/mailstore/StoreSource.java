@@ -28,6 +28,11 @@ public final class StoreSource {
         return replica.get();
     }
 
+    /// Returns the replica's threads, time and randomness.
+    public StoreRuntime runtime() {
+        return group().settings().runtime();
+    }
+
     /// Every user that a caller names passes through here.
     public String stored(String user) {
         return storedName.apply(user);

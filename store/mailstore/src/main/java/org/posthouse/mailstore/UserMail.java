@@ -13,14 +13,12 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.posthouse.calls.OwnerUnavailableException;
 import org.posthouse.calls.OwnerWait;
-import org.posthouse.jobs.Background;
 import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.apply.ActionCodec;
 import org.posthouse.mailstore.apply.ApplyResult;
@@ -39,6 +37,7 @@ public final class UserMail {
     private final String user;
     private final String table;
     private final OwnerWait ownerWait;
+    private final StoreRuntime runtime;
     private volatile boolean compresses;
 
     /// The last command of each session that has none under way.
@@ -96,17 +95,23 @@ public final class UserMail {
 
     /// @param user an address, or [Mailbox#SHARED]
     /// @param storedAs the name under which the store knows the user
-    public UserMail(Owner owner, String user, String storedAs, OwnerWait ownerWait) {
+    /// @param patience how long a request waits for an owner
+    public UserMail(Owner owner, String user, String storedAs, Duration patience, StoreRuntime runtime) {
         this.owner = owner;
         this.user = user;
         this.table = Memos.userTable(storedAs);
-        this.ownerWait = ownerWait;
+        this.ownerWait = new OwnerWait(runtime.background(), patience);
+        this.runtime = runtime;
     }
 
     /// Returns a user's mail in a store of this process that knows users by their addresses.
     public static UserMail local(MailStore store, String user) {
         return new UserMail(
-                new Local(store, () -> true), user, user, new OwnerWait(Background.system(), Duration.ofSeconds(30)));
+                new Local(store, () -> true),
+                user,
+                user,
+                Duration.ofSeconds(30),
+                store.source().runtime());
     }
 
     /// Returns the name by which actions know the user.
@@ -253,6 +258,10 @@ public final class UserMail {
         compresses = true;
     }
 
+    StoreRuntime runtime() {
+        return runtime;
+    }
+
     boolean compresses() {
         return compresses;
     }
@@ -266,7 +275,8 @@ public final class UserMail {
     @SuppressWarnings("unchecked")
     // Justification: apply answers each action with its own result type; Answer.decode cannot say so.
     public <R> R execute(Action<R> action) throws IOException {
-        CommandId last = Objects.requireNonNullElseGet(idle.poll(), () -> new CommandId(UUID.randomUUID(), 0, 0));
+        CommandId last = Objects.requireNonNullElseGet(
+                idle.poll(), () -> new CommandId(CommandId.newSession(runtime.random()), 0, 0));
         CommandId id = new CommandId(last.session(), last.number() + 1, last.number());
         R result =
                 (R) ApplyResult.decode(repeat(() -> owner.execute(id, action)).blob());

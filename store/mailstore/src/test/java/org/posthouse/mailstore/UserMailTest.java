@@ -16,8 +16,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.posthouse.calls.OwnerWait;
-import org.posthouse.jobs.Background;
 import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.Action.ImportFolder;
 import org.posthouse.mailstore.index.Hashes;
@@ -39,7 +37,7 @@ class UserMailTest {
                 sent.addAndGet(request.length);
                 return StoreAnswers.answer(at.store, request);
             };
-            UserMail mail = new UserMail(owner, USER, USER, new OwnerWait(Background.system(), Duration.ofMinutes(1)));
+            UserMail mail = new UserMail(owner, USER, USER, Duration.ofMinutes(1), StoreRuntime.system());
             mail.compressBodies();
             // The first two do not shrink, nor does the last piece of the third.
             List<byte[]> bodies = Stream.of(0, 3, (256 << 10) + 1, 200_000, 2_500_000)
@@ -94,7 +92,8 @@ class UserMailTest {
                     },
                     USER,
                     USER,
-                    new OwnerWait(Background.system(), Duration.ofMinutes(1)));
+                    Duration.ofMinutes(1),
+                    StoreRuntime.system());
             Flags flags = Flags.ofNames(List.of("\\Seen", "$Work"));
             List<byte[]> bodies =
                     Stream.of(10, 0, 256 << 10, 2_500_000, 99).map(byte[]::new).toList();

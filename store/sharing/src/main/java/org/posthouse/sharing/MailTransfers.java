@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.posthouse.calls.Calls;
-import org.posthouse.calls.OwnerWait;
 import org.posthouse.cluster.Registry;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.feature.Feature;
@@ -22,6 +21,7 @@ import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.StoreRuntime;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.remote.StoreAnswers;
@@ -69,13 +69,18 @@ public record MailTransfers(LocalNode node) implements Feature {
     }
 
     /// Returns a user's mail, wherever it is at the first answer.
-    public static UserMail ofUser(Calls calls, User user) {
-        return mail(calls, new Following(calls, user), user.address(), user.storedAs());
+    public static UserMail ofUser(Calls calls, User user, StoreRuntime runtime) {
+        return new UserMail(new Following(calls, user), user.address(), user.storedAs(), Calls.BULK_PATIENCE, runtime);
     }
 
     /// Returns an account on one virtual server, whatever the directory says of it.
-    public static UserMail onServer(Calls calls, String server, String account) {
-        return mail(calls, request -> calls.attempt(CALL, new Request(server, "", request)), account, account);
+    public static UserMail onServer(Calls calls, String server, String account, StoreRuntime runtime) {
+        return new UserMail(
+                request -> calls.attempt(CALL, new Request(server, "", request)),
+                account,
+                account,
+                Calls.BULK_PATIENCE,
+                runtime);
     }
 
     /// Returns an account on one virtual server for a restore, which hands its messages to an owner on this node
@@ -95,11 +100,8 @@ public record MailTransfers(LocalNode node) implements Feature {
                         : UserMail.Owner.super.execute(id, action);
             }
         };
-        return mail(node.calls(), owner, user, storedAs);
-    }
-
-    private static UserMail mail(Calls calls, UserMail.Owner owner, String user, String storedAs) {
-        return new UserMail(owner, user, storedAs, new OwnerWait(calls.background(), Calls.BULK_PATIENCE));
+        StoreRuntime runtime = new StoreRuntime(node.background(), node.clock(), node.random());
+        return new UserMail(owner, user, storedAs, Calls.BULK_PATIENCE, runtime);
     }
 
     /// Follows a user's move until a store has answered, or may have made a change. From then on the caller holds ids

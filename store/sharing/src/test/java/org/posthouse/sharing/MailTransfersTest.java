@@ -28,6 +28,7 @@ import org.posthouse.mailstore.Memos;
 import org.posthouse.mailstore.NewBody;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.StoreRuntime;
 import org.posthouse.mailstore.StoreService;
 import org.posthouse.mailstore.StoreSettings;
 import org.posthouse.mailstore.UserMail;
@@ -78,7 +79,7 @@ class MailTransfersTest {
     /// Returns Ann's mail for a caller that keeps the present image, as the command line does.
     private UserMail mail() {
         Calls calls = nodes.node("n3").calls().startingFrom(nodes.image());
-        return MailTransfers.ofUser(calls, nodes.image().directory().users().get(ANN));
+        return MailTransfers.ofUser(calls, nodes.image().directory().users().get(ANN), StoreRuntime.system());
     }
 
     private static Action.Append append() {

@@ -22,7 +22,6 @@ import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.Reply;
-import org.posthouse.cluster.coordinator.Coordinator;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.feature.Feature;
 import org.posthouse.feature.LocalNode;
@@ -38,7 +37,6 @@ import org.posthouse.wire.TrustedClock;
 
 /// Nodes that share an image and call each other directly. They run no ticks, and own mail only by [#storesBy].
 public final class SharingNodes {
-    private final Path top;
     private final Map<String, LinkServices> running = new TreeMap<>();
     private final List<Consumer<ClusterImage>> listeners = new CopyOnWriteArrayList<>();
     private volatile ClusterImage image;
@@ -46,9 +44,7 @@ public final class SharingNodes {
     private volatile BiFunction<String, String, Optional<Link>> links = (from, to) ->
             running.containsKey(to) && !to.equals(from) ? Optional.of(link("node:" + from, to)) : Optional.empty();
 
-    /// @param top gets a folder for each node
-    public SharingNodes(Path top, ClusterImage image) {
-        this.top = top;
+    private SharingNodes(ClusterImage image) {
         this.image = image;
     }
 
@@ -65,7 +61,7 @@ public final class SharingNodes {
                         .mapToObj(n -> new FirstPlan.PlannedServer("vs" + n, storage))
                         .toList(),
                 List.of("example.org"));
-        SharingNodes nodes = new SharingNodes(Path.of("target", "unused"), plan.image(0));
+        SharingNodes nodes = new SharingNodes(plan.image(0));
         IntStream.rangeClosed(1, count).forEach(n -> nodes.open("vs" + n, "n" + n));
         return nodes;
     }
@@ -110,10 +106,6 @@ public final class SharingNodes {
         feature.calls().forEach(offer -> offer.register(services));
         running.put(node, services);
         return feature;
-    }
-
-    public void stopAll() {
-        running.clear();
     }
 
     /// Returns a link to a node, which takes its caller for the peer of the given name.
@@ -179,7 +171,7 @@ public final class SharingNodes {
 
         @Override
         public Path folder() {
-            return top.resolve(name);
+            throw new UnsupportedOperationException();
         }
 
         @Override
@@ -200,11 +192,7 @@ public final class SharingNodes {
 
         @Override
         public Reply submit(Command command, Duration within) {
-            var decision = Coordinator.decide(image, command, 0);
-            image = image.apply(new Change(image.version(), 0, decision.events()))
-                    .image();
-            listeners.forEach(listener -> listener.accept(image));
-            return decision.reply();
+            throw new UnsupportedOperationException();
         }
 
         @Override

@@ -4,6 +4,7 @@ import java.io.IOException;
 import org.posthouse.calls.Calls;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.mailstore.StoreRuntime;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.sharing.MailTransfers;
 
@@ -22,12 +23,12 @@ public final class TransferClient {
     }
 
     public static UserMail of(ClusterControl control, User user) throws IOException {
-        return MailTransfers.ofUser(calls(control), user);
+        return MailTransfers.ofUser(calls(control), user, StoreRuntime.system());
     }
 
     /// Returns an account by its name in the store, such as that of the shared folders.
     public static UserMail of(ClusterControl control, String server, String storedAs) throws IOException {
-        return MailTransfers.onServer(calls(control), server, storedAs);
+        return MailTransfers.onServer(calls(control), server, storedAs, StoreRuntime.system());
     }
 
     /// Returns the mail of a user who may have been removed, and whose address may be somebody else's by now.

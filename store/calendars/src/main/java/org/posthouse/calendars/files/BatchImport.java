@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -87,12 +86,13 @@ public final class BatchImport {
             return result.get();
         }
         try {
-            int _ = collections.change(UUID.randomUUID().toString(), change -> {
-                BatchImport locked = new BatchImport(collections, batch, request, quotaBytes);
-                result.set(locked.decide(items));
-                locked.steps.forEach(step -> step.accept(change));
-                return 0;
-            });
+            int _ = collections.change(
+                    Long.toHexString(store.source().runtime().random().nextLong()), change -> {
+                        BatchImport locked = new BatchImport(collections, batch, request, quotaBytes);
+                        result.set(locked.decide(items));
+                        locked.steps.forEach(step -> step.accept(change));
+                        return 0;
+                    });
             return result.get();
         } catch (StoreException e) {
             if (e.kind() != StoreException.Kind.LIMIT) {

@@ -1,5 +1,7 @@
 package org.posthouse.calendars.format;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
@@ -79,7 +81,10 @@ public final class FreeBusy {
     /// A calendar with one VFREEBUSY, which tells only times.
     public String text(Instant now) {
         List<VProperty> lines = new ArrayList<>(List.of(
-                new VProperty("UID", UUID.randomUUID().toString()),
+                new VProperty(
+                        "UID",
+                        UUID.nameUUIDFromBytes((now + " " + range + " " + periods).getBytes(UTF_8))
+                                .toString()),
                 new VProperty("DTSTAMP", EventTimes.utc(now)),
                 new VProperty("DTSTART", EventTimes.utc(range.start())),
                 new VProperty("DTEND", EventTimes.utc(range.end()))));

@@ -17,8 +17,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.posthouse.calls.OwnerWait;
-import org.posthouse.jobs.Background;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
@@ -28,6 +26,7 @@ import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.NewBody;
 import org.posthouse.mailstore.Queued;
 import org.posthouse.mailstore.StoreFixture;
+import org.posthouse.mailstore.StoreRuntime;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.mailstore.remote.StoreAnswers;
 import org.posthouse.mailstore.views.MailboxView;
@@ -74,8 +73,8 @@ class SalvageTest {
         };
         Salvage.Homes homes = account -> Optional.of(account)
                 .filter(name -> !name.equals(GONE_USER))
-                .map(name -> new Salvage.Home(
-                        "vs1", new UserMail(owner, name, name, new OwnerWait(Background.system(), Duration.ZERO))));
+                .map(name ->
+                        new Salvage.Home("vs1", new UserMail(owner, name, name, Duration.ZERO, StoreRuntime.system())));
         return new Salvage(lost.group, fork, homes, Files.createDirectories(dir.resolve("aside"))).run();
     }
 
