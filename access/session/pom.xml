@@ -4,6 +4,7 @@
   <parent><groupId>org.posthouse</groupId><artifactId>posthouse</artifactId><version>0.3.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>session</artifactId>
   <dependencies>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>jobs</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>cluster</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>directory</artifactId></dependency>

@@ -5,6 +5,11 @@
   <artifactId>certificates</artifactId>
   <properties><test.compiler>${test.optimising}</test.compiler></properties>
   <dependencies>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>support</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>monitoring</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>resources</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>feature</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>cluster</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>wire</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>link</artifactId></dependency>

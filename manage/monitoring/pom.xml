@@ -4,6 +4,7 @@
   <parent><groupId>org.posthouse</groupId><artifactId>posthouse</artifactId><version>0.3.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>monitoring</artifactId>
   <dependencies>
+    <dependency><groupId>org.posthouse</groupId><artifactId>feature</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>mail</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>cluster</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>wire</artifactId></dependency>

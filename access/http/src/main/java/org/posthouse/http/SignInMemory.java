@@ -5,20 +5,27 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.posthouse.feature.LocalNode;
-import org.posthouse.link.Link;
-import org.posthouse.link.LinkService;
-import org.posthouse.link.Opening;
+import org.posthouse.link.call.Codec;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.LinkNotice;
+import org.posthouse.link.call.Offer;
+import org.posthouse.link.call.RequestCodec;
 import org.posthouse.login.LoginThrottle;
 import org.posthouse.wire.JsonMappers;
 
 /// What nodes tell each other of sign-ins and keep only in memory: failures, so that a guesser gains nothing by
 /// reaching another node, and the sessions and used codes of a time without quorum.
-final class SignInMemory implements LinkService {
-    static final String KIND = "sign-in-memory";
+final class SignInMemory {
+    private static final RequestCodec<Item> ITEM = RequestCodec.fields(
+            item -> Map.of("news", item.news().name(), "key", item.key(), "value", item.value()),
+            head -> new Item(News.valueOf(head.field("news")), head.field("key"), head.field("value")));
+
+    static final LinkCall<Item, Void> SHARE =
+            LinkCall.of("sign-in-memory", ITEM, Codec.NONE).within(Peers.DEADLINE);
+    private static final LinkNotice<Item> TELL = new LinkNotice<>(SHARE.name(), ITEM, SHARE.callers());
 
     private static final int ENTRIES_MAX = 10_000;
 
@@ -42,6 +49,8 @@ final class SignInMemory implements LinkService {
         SPENT
     }
 
+    record Item(News news, String key, String value) {}
+
     SignInMemory(LocalNode node, LoginThrottle.Limits limits, InstantSource clock, LongSupplier nanos) {
         this.node = node;
         this.clock = clock;
@@ -53,7 +62,7 @@ final class SignInMemory implements LinkService {
 
     /// Returns at once.
     void tell(News news, InetAddress client, String user) {
-        node.peers().forEach(peer -> peer.notice(head(news, user, client.getHostAddress()), new byte[0]));
+        node.peers().forEach(peer -> TELL.send(peer, new Item(news, user, client.getHostAddress())));
     }
 
     Optional<WebSession> session(String key) {
@@ -61,7 +70,7 @@ final class SignInMemory implements LinkService {
     }
 
     void open(WebSession session) {
-        share(head(
+        share(new Item(
                 News.OPENED,
                 session.key(),
                 JsonMappers.DATA.valueToTree(session).toString()));
@@ -73,17 +82,17 @@ final class SignInMemory implements LinkService {
     }
 
     void spend(String key, long until) {
-        share(head(News.SPENT, key, Long.toString(until)));
+        share(new Item(News.SPENT, key, Long.toString(until)));
     }
 
     /// Waits for the others: the browser's next request may reach any of them.
-    private void share(Opening head) {
+    private void share(Item item) {
         forget();
         if (sessions.size() + spentUntil.size() >= ENTRIES_MAX) {
             throw new Problem(503, "too many have signed in while the cluster had no quorum; try again later");
         }
-        learn(head);
-        Peers.each(node.peers(), peer -> peer.call(head, new byte[0], Peers.DEADLINE));
+        learn(item);
+        Peers.each(node.peers(), peer -> SHARE.ask(peer, item));
     }
 
     void forget() {
@@ -92,14 +101,10 @@ final class SignInMemory implements LinkService {
         spentUntil.values().removeIf(until -> until < now);
     }
 
-    private static Opening head(News news, String key, String value) {
-        return new Opening(KIND, new TreeMap<>(Map.of("news", news.name(), "key", key, "value", value)));
-    }
-
-    private void learn(Opening head) {
-        String key = head.field("key");
-        String value = head.field("value");
-        switch (News.valueOf(head.field("news"))) {
+    private void learn(Item item) {
+        String key = item.key();
+        String value = item.value();
+        switch (item.news()) {
             case WRONG_PASSWORD -> passwords.learned(address(value), key);
             case RIGHT_PASSWORD -> passwords.succeeded(address(value), key);
             case WRONG_CODE -> codes.learned(address(value), key);
@@ -113,14 +118,11 @@ final class SignInMemory implements LinkService {
         return InetAddress.ofLiteral(text.split("%", 2)[0]);
     }
 
-    @Override
-    public void notice(Link from, Opening head, byte[] message) {
-        learn(head);
-    }
-
-    @Override
-    public byte[] call(Link from, Opening head, byte[] request) {
-        learn(head);
-        return new byte[0];
+    Offer offer() {
+        return SHARE.answeredBy((_, item) -> {
+                    learn(item);
+                    return null;
+                })
+                .besides(TELL.takenBy((_, item) -> learn(item)));
     }
 }

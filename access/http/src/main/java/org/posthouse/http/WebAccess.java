@@ -17,7 +17,7 @@ import org.posthouse.directory.Directory;
 import org.posthouse.directory.LoginGuard;
 import org.posthouse.directory.RandomSecrets;
 import org.posthouse.feature.LocalNode;
-import org.posthouse.link.LinkServices;
+import org.posthouse.link.call.Offer;
 import org.posthouse.login.LoginThrottle;
 
 /// Who is signed in, as one node sees it, and the keys that all nodes share.
@@ -62,8 +62,8 @@ public final class WebAccess {
     }
 
     /// Lets the other nodes report sign-ins to this one.
-    public void register(LinkServices services) {
-        services.register(SignInMemory.KIND, LinkServices::nodes, memory);
+    public Offer offer() {
+        return memory.offer();
     }
 
     /// Sets who is told the name of each user or operator who signs in. The listener must return at once.

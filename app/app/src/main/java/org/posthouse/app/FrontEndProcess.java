@@ -21,7 +21,6 @@ import org.posthouse.link.Renewal;
 import org.posthouse.link.TrustService;
 import org.posthouse.login.AccessFile;
 import org.posthouse.login.LoginThrottle;
-import org.posthouse.services.FrontEndCertificates;
 import org.posthouse.services.health.Readings;
 import org.posthouse.services.machine.FrontEndSetup;
 import org.posthouse.services.machine.SameMachine;

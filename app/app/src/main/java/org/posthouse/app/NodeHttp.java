@@ -63,7 +63,7 @@ final class NodeHttp implements LinkService {
 
     void register(LinkServices services) throws IOException {
         ClusterFolder.delete(node.workplace().dir()); // uploads that a crash has left
-        services.register(Tasks.KIND, LinkServices::nodes, tasks);
+        tasks.offer().register(services);
         services.register(HttpRelay.KIND, LinkServices::everyone, this);
     }
 

@@ -14,14 +14,15 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.posthouse.admin.Access;
-import org.posthouse.admin.Audit;
+import org.posthouse.admin.AuditService;
+import org.posthouse.admin.NodeAccess;
 import org.posthouse.agent.AgentNode;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.agent.NodeSettings;
 import org.posthouse.agent.OwnershipAuthority;
 import org.posthouse.backup.BackupFeature;
 import org.posthouse.backup.RestoreGate;
-import org.posthouse.cluster.Certificates;
+import org.posthouse.certificates.NodeCertificates;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.ResourceType;
 import org.posthouse.cluster.directory.DirectoryImage;
@@ -90,13 +91,10 @@ import org.posthouse.resources.IpAddress;
 import org.posthouse.resources.SystemAttendant;
 import org.posthouse.scheduling.IncomingInvitations;
 import org.posthouse.services.AgentCluster;
-import org.posthouse.services.AuditService;
-import org.posthouse.services.NodeAccess;
-import org.posthouse.services.NodeCertificates;
 import org.posthouse.services.ServingNode;
-import org.posthouse.services.SessionsService;
 import org.posthouse.services.UpgradeService;
 import org.posthouse.services.checks.ProbeCall;
+import org.posthouse.services.checks.SendingAddresses;
 import org.posthouse.services.health.AlertChannels;
 import org.posthouse.services.health.NodeMonitoring;
 import org.posthouse.services.health.Readings;
@@ -108,6 +106,7 @@ import org.posthouse.session.CurrentOffer;
 import org.posthouse.session.MailboxLogin;
 import org.posthouse.session.SessionServer;
 import org.posthouse.session.SessionType;
+import org.posthouse.session.SessionsService;
 import org.posthouse.sharing.ClusterStores;
 import org.posthouse.sharing.FolderCalls;
 import org.posthouse.sharing.MailTransfers;
@@ -116,7 +115,6 @@ import org.posthouse.sharing.moves.NodeMoves;
 import org.posthouse.smtp.IncomingChecks;
 import org.posthouse.smtp.IncomingService;
 import org.posthouse.smtp.SmtpType;
-import org.posthouse.transport.DirectMail;
 import org.posthouse.transport.Probe;
 import org.posthouse.transport.Ways;
 import org.posthouse.transport.node.NameServers;
@@ -227,8 +225,8 @@ public final class NodeProcess {
         clock.resume();
         NodeAgent started = start(_ -> List.of());
         clock.start(started.links()::standing);
-        certificates.start(listen());
-        monitoring.start();
+        certificates.startUpkeep(listen(), started::owned);
+        monitoring.startRounds();
         new TraceKeeper(setup.name(), Optional.of(trace), node::peers, node.background(), node.random()).start();
         return started;
     }
@@ -283,26 +281,39 @@ public final class NodeProcess {
         PeerIdentity identity = PeerIdentity.load(tls);
         NodeFeeds feeds = new NodeFeeds(node, secrets, egress.hosts(), scanners);
         features.add(new NewsType(node, clients, book, stores, feeds));
-        Audit audit = AuditService.log(node);
-        NodeAccess signIns = new NodeAccess(node, audit, directory, secrets, access);
+        AuditService audit = features.add(new AuditService(node));
+        NodeAccess signIns = features.add(new NodeAccess(node, audit.audit(), directory, secrets, access));
         WebType web = web(clients, signIns.access().web());
         services(directory, guard);
 
         features.add(new ProbeCall(node, setup, listen(), egress, signing));
+        certificates = features.add(new NodeCertificates(
+                node,
+                secrets,
+                identity,
+                setup.authority(),
+                shown,
+                egress.hosts().dns(),
+                egress.hosts()::connect));
+        Readings readings = new Readings(node, quarantines, () -> sessions().size(), feeds::failing, checks);
+        AlertChannels channels = new AlertChannels(
+                node,
+                secrets,
+                transport.direct(AlertChannels.orDirect(egress)),
+                () -> SendingAddresses.helo(agent.join()));
+        monitoring =
+                features.add(new NodeMonitoring(node, () -> agent.join().status(), readings, certificates, channels));
+        features.add(new UpgradeService(node, () -> agent.join().formatHold()));
         more.apply(node).forEach(features::add);
         features.add(new ComplianceFeature(node, imap::texts));
         features.add(new BackupFeature(node, secrets, keys::allKeys, keys::keep));
         features.offerCalls(services);
         NodeAgent started = NodeAgent.start(settings(identity, services), types());
         agent.complete(started);
-        AuditService.start(audit, started, services);
+        started.surround(audit);
         started.beforeLeaving(features::beforeLeaving);
-        startOperatorServices(services, started);
         started.testScanningBy(scanners::validate);
-        certificates = new NodeCertificates(setup, started, secrets, way, egress, shown);
-        certificates.register(services, identity);
-        DirectMail direct = transport.direct(AlertChannels.orDirect(egress));
-        monitor(services, checks, feeds, new AlertChannels(started, secrets, direct));
+        started.testCertificatesBy(certificates::checks);
         serveHttp(services, identity, web, signIns);
         features.start();
         Renewal _ = Renewal.start(identity, setup.authority(), started.links()::standing);
@@ -354,24 +365,12 @@ public final class NodeProcess {
                 directory.withAppPasswords(() -> image().registry()), access.logins(), System::nanoTime, this::tell);
     }
 
-    private void startOperatorServices(LinkServices services, NodeAgent started) throws IOException {
-        services.register(UpgradeService.KIND, LinkServices::operators, new UpgradeService(setup.folder(), started));
-    }
-
     private void serveHttp(LinkServices services, PeerIdentity identity, WebType web, NodeAccess access)
             throws IOException {
         ServingNode node = new ServingNode(setup, agent.join(), identity, monitoring::status);
         Access started = access.access();
-        access.start(services);
         started.web().onSignIn(users::signedIn);
         new NodeHttp(node, started, monitoring.monitor(), web.scheduler().links()).register(services);
-    }
-
-    private void monitor(LinkServices services, IncomingChecks checks, NodeFeeds feeds, AlertChannels channels) {
-        Readings readings = new Readings(
-                setup.name(), agent.join(), quarantines, () -> sessions().size(), feeds::failing, checks);
-        monitoring = new NodeMonitoring(setup, agent.join(), readings, certificates, channels);
-        monitoring.register(services);
     }
 
     private List<ResourceType<ServiceContext>> types() {
@@ -438,20 +437,8 @@ public final class NodeProcess {
         features.add(trace);
         clock.register(services);
 
-        Renewal.offer(setup.authority(), this::notRenewed, node.clock()).register(services);
-
-        services.register(
-                SessionsService.KIND,
-                LinkServices::nodesAndOperators,
-                new SessionsService(setup.name(), () -> sessions()));
-        services.register(SameMachine.KIND, LinkServices::nodesAndFrontEnds, SameMachine.service());
-    }
-
-    /// Nodes of an earlier release would take a renewed certificate for another one, and refuse the one before.
-    private Optional<String> notRenewed() {
-        return image().featureLevel() >= Certificates.RENEWED_LEVEL
-                ? Optional.empty()
-                : Optional.of("not before 'posthouse upgrade --finish'");
+        features.add(new SessionsService(setup.name(), this::sessions));
+        SameMachine.offer().register(services);
     }
 
     private NodeSettings settings(PeerIdentity identity, LinkServices services) throws IOException {

@@ -2,17 +2,13 @@ package org.posthouse.cli;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import org.posthouse.admin.NodeAccess;
 import org.posthouse.admin.Restriction;
 import org.posthouse.agent.StatusReport;
-import org.posthouse.link.Opening;
 import org.posthouse.operations.client.ClusterControl;
-import org.posthouse.services.NodeAccess;
 import org.posthouse.services.machine.Installation;
 import org.posthouse.services.machine.Machine;
 import picocli.CommandLine.Command;
@@ -25,8 +21,6 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = "Print a link that signs you in to the web console, once and within 10 minutes.")
 final class ConsoleCommand extends LocalCommand implements Callable<Integer> {
-    private static final Duration DEADLINE = Duration.ofSeconds(30);
-
     @Mixin
     private DirOption dir;
 
@@ -45,10 +39,8 @@ final class ConsoleCommand extends LocalCommand implements Callable<Integer> {
         try (ClusterControl control = ClusterControl.open(installation)) {
             control.require(Restriction.SIGN_IN_LINKS);
             String base = at.isPresent() ? at.get().replaceAll("/+$", "") : frontEnd(installation, control);
-            byte[] secret = control.call(
-                    node -> node.call(new Opening(NodeAccess.LINK, new TreeMap<>()), new byte[0], DEADLINE));
-            String link = (base.contains("://") ? "" : "https://") + base + "/sign-in/link?key="
-                    + new String(secret, StandardCharsets.US_ASCII);
+            String secret = control.calls().call(NodeAccess.SIGN_IN_LINK, null);
+            String link = (base.contains("://") ? "" : "https://") + base + "/sign-in/link?key=" + secret;
             return say(json.wanted() ? new ObjectMapper().writeValueAsString(Map.of("link", link)) : link);
         }
     }

@@ -95,7 +95,7 @@ final class ReplacingAuthority {
         while (true) {
             ClusterImage image = control.image();
             Set<String> expected = expected(image, control.status(), options);
-            switch (replacement.attempt(control.callAll(node -> node), expected)) {
+            switch (replacement.attempt(control.nodes(), expected)) {
                 case AuthorityReplacement.Done _ -> {
                     afterwards(here, replacement.keepers(control.standing()), tell);
                     return 0;

@@ -118,7 +118,7 @@ final class UpgradeCommand extends LocalCommand implements Callable<Integer> {
         } else {
             Restarts restarts = new Restarts(control, true, this::say);
             for (String node : restarts.order(plan.due())) {
-                restarts.node(node, true, () -> UpgradeService.ask(control.own(node), Step.RESTART));
+                restarts.node(node, true, () -> UpgradeService.CALL.ask(control.own(node), Step.RESTART));
             }
             say("All nodes run what is installed. On each front end's machine: posthouse upgrade --front-end");
         }
@@ -182,7 +182,7 @@ final class UpgradeCommand extends LocalCommand implements Callable<Integer> {
             throw new IOException("the nodes run a newer version: run the command with that version");
         }
         for (String node : plan.nodes().keySet()) {
-            var _ = UpgradeService.ask(control.own(node), Step.FINISH);
+            var _ = UpgradeService.CALL.ask(control.own(node), Step.FINISH);
         }
         control.await(WELL_MAX, ReleaseNames.format(level), _ -> control.image().featureLevel() >= level);
         say("Format " + level + " is switched on. It is the format of " + ReleaseNames.introducing(level) + ".");

@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.ReleaseNames;
+import org.posthouse.link.Link;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.services.UpgradeService;
 import org.posthouse.services.UpgradeService.Answer;
@@ -25,8 +26,8 @@ record UpgradePlan(int level, SortedMap<String, Answer> nodes) {
     /// @throws IOException if this program is too old for the cluster
     static UpgradePlan gather(ClusterControl control, Step step) throws IOException {
         // Before the image, which such a program cannot read.
-        int told = control.call(node -> answer(() -> UpgradeService.ask(node, Step.TELL)))
-                .clusterLevel();
+        Link first = control.nodes().getFirst();
+        int told = answer(() -> UpgradeService.CALL.ask(first, Step.TELL)).clusterLevel();
         Optional<String> tooOld = refusal("this program", Build.own(), told);
         if (tooOld.isPresent()) {
             throw new IOException(tooOld.get());
@@ -34,7 +35,7 @@ record UpgradePlan(int level, SortedMap<String, Answer> nodes) {
         ClusterImage image = control.image();
         SortedMap<String, Answer> nodes = new TreeMap<>();
         for (String node : image.nodes().keySet()) {
-            nodes.put(node, answer(() -> UpgradeService.ask(control.own(node), step)));
+            nodes.put(node, answer(() -> UpgradeService.CALL.ask(control.own(node), step)));
         }
         return new UpgradePlan(image.featureLevel(), nodes);
     }

@@ -60,9 +60,9 @@ import org.posthouse.login.Sasl.Credentials;
 import org.posthouse.login.Secret;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.ClusterControl;
-import org.posthouse.services.SessionsService;
 import org.posthouse.services.machine.Machine;
 import org.posthouse.session.MailboxLogin;
+import org.posthouse.session.SessionsService;
 import org.posthouse.session.TicketRule;
 import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.ImapClient;
@@ -317,7 +317,7 @@ class TrustTest {
                 "probe",
                 QueueCall.CALL.name(),
                 NodeProviders.WRONG_PASSWORD.name(),
-                SessionsService.KIND,
+                SessionsService.CALL.name(),
                 LoginSuccess.WORD)) {
             assertThatThrownBy(() -> link.call(new Opening(kind, new TreeMap<>()), new byte[0], Wait.PATIENCE))
                     .hasMessageContaining("may not use");

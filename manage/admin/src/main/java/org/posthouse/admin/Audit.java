@@ -22,7 +22,7 @@ import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.coordinator.Coordinator;
 import org.posthouse.http.Peers;
 import org.posthouse.link.Link;
-import org.posthouse.link.LinkServices;
+import org.posthouse.link.call.Offer;
 import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.LogText;
 import org.posthouse.wire.TrustedClock;
@@ -80,8 +80,8 @@ public final class Audit {
     }
 
     /// Offers what other nodes need.
-    public void register(LinkServices services) {
-        services.registerVital(AuditCopies.KIND, LinkServices::nodes, copies);
+    Offer offer() {
+        return copies.offer();
     }
 
     /// Submits a command and records what it changes. That is found by deciding it here as the coordinator does, since

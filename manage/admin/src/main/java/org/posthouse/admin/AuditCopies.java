@@ -5,19 +5,39 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
 import org.posthouse.http.Peers;
 import org.posthouse.link.Link;
-import org.posthouse.link.LinkService;
-import org.posthouse.link.Opening;
+import org.posthouse.link.call.CallOffer;
+import org.posthouse.link.call.Codec;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.RequestCodec;
 import org.posthouse.wire.JsonMappers;
 
 /// Keeps the whole audit log on every node: a writer pushes each entry, and a node that was away fetches what it lacks.
-record AuditCopies(AuditFiles files) implements LinkService {
-    static final String KIND = "audit-copies";
+record AuditCopies(AuditFiles files) {
+    static final LinkCall<Step, byte[]> CALL = LinkCall.of(
+                    "audit-copies",
+                    new RequestCodec<Step>(
+                            step -> new RequestCodec.Encoded(
+                                    Map.of(
+                                            "do",
+                                            step.action(),
+                                            "name",
+                                            step.name(),
+                                            "offset",
+                                            Long.toString(step.offset())),
+                                    step.bytes()),
+                            (head, body) -> new Step(
+                                    head.field("do"), head.field("name"), Long.parseLong(head.field("offset")), body)),
+                    Codec.BYTES)
+            .within(Peers.DEADLINE);
 
     private static final byte[] NOTHING = new byte[0];
+
+    /// @param action `read` or `write` a file from the offset on, or `list` the files' lengths
+    /// @param name a file's; for `list` the digest of the caller's own list, which need not be sent again
+    record Step(String action, String name, long offset, byte[] bytes) {}
 
     /// @return whether the node has the line now
     boolean push(Link node, String name, long offset, byte[] line) throws IOException {
@@ -51,22 +71,23 @@ record AuditCopies(AuditFiles files) implements LinkService {
     }
 
     private static byte[] ask(Link node, String what, String name, long offset, byte[] bytes) throws IOException {
-        var fields = new TreeMap<>(Map.of("do", what, "name", name, "offset", Long.toString(offset)));
-        return node.call(new Opening(KIND, fields), bytes, Peers.DEADLINE);
+        return CALL.ask(node, new Step(what, name, offset, bytes));
     }
 
-    @Override
-    public byte[] call(Link from, Opening head, byte[] request) throws IOException {
-        String name = head.field("name");
-        long offset = Long.parseLong(head.field("offset"));
-        return switch (head.field("do")) {
+    CallOffer<Step, byte[]> offer() {
+        return CALL.answeredBy((_, step) -> answer(step)).vital();
+    }
+
+    private byte[] answer(Step step) throws IOException {
+        String name = step.name();
+        return switch (step.action()) {
             case "list" -> JsonMappers.DATA.writeValueAsBytes(name.equals(digest()) ? Map.of() : files.lengths());
-            case "read" -> files.read(name, offset);
+            case "read" -> files.read(name, step.offset());
             case "write" -> {
-                files.write(name, offset, request);
+                files.write(name, step.offset(), step.bytes());
                 yield Long.toString(files.length(name)).getBytes(StandardCharsets.US_ASCII);
             }
-            default -> throw new IOException("unknown audit request '" + head.field("do") + "'");
+            default -> throw new IOException("unknown audit request '" + step.action() + "'");
         };
     }
 }

@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -30,17 +29,25 @@ import org.posthouse.jobs.Background;
 import org.posthouse.jobs.JobRunner;
 import org.posthouse.jobs.JobRunner.Lane;
 import org.posthouse.link.Link;
-import org.posthouse.link.LinkService;
-import org.posthouse.link.Opening;
+import org.posthouse.link.call.CallOffer;
+import org.posthouse.link.call.Codec;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.RequestCodec;
+import org.posthouse.wire.JsonMappers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The cluster's tasks, in the nodes' memory, so that they need no quorum. A task's node sends the others a copy when
 /// it starts and when it ends. A running task is interrupted if its node has no link, or no longer knows of it.
 /// Each node also records the states of its own tasks in a [TaskFile].
-public final class Tasks implements LinkService {
-    /// Of calls between nodes: with a task to keep, or empty to ask for the task in the field `id`, or for all.
-    public static final String KIND = "tasks";
+public final class Tasks {
+    static final LinkCall<Exchange, Task[]> CALL = LinkCall.of(
+                    "tasks",
+                    new RequestCodec<Exchange>(
+                            asked -> new RequestCodec.Encoded(Map.of("id", asked.id()), asked.copy()),
+                            (head, body) -> new Exchange(head.field("id"), body)),
+                    Codec.json(Task[].class))
+            .within(Duration.ofSeconds(3));
 
     static final int RUNNING_MAX = 16;
     /// Of these, for other roles than that of the whole cluster, which must always be able to move and drain.
@@ -55,7 +62,6 @@ public final class Tasks implements LinkService {
     private static final int LINES_MAX = 100;
     private static final int LINE_CHARACTERS_MAX = 500;
     private static final String ALL = "";
-    private static final Duration ANSWER_WITHIN = Duration.ofSeconds(3);
     private static final Logger LOG = LoggerFactory.getLogger(Tasks.class);
     static final ObjectMapper JSON = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
@@ -65,6 +71,9 @@ public final class Tasks implements LinkService {
     private final TaskFile file;
     private final JobRunner runner = Background.system().jobRunner("task");
     private final Map<String, Kept> kept = new LinkedHashMap<>(); // oldest first
+
+    /// @param copy a task to keep, as JSON; empty to ask for the task `id`, or for `""` for all
+    record Exchange(String id, byte[] copy) {}
 
     private record Kept(Task task, int bytes) {}
 
@@ -119,13 +128,14 @@ public final class Tasks implements LinkService {
         return gather(ALL);
     }
 
-    @Override
-    public byte[] call(Link from, Opening head, byte[] request) throws IOException {
-        if (request.length == 0) {
-            return bytes(here(head.field("id")));
-        }
-        keep(JSON.readValue(request, Task.class), request.length);
-        return bytes(List.of());
+    public CallOffer<?, ?> offer() {
+        return CALL.answeredBy((_, asked) -> {
+            if (asked.copy().length == 0) {
+                return here(asked.id()).toArray(Task[]::new);
+            }
+            keep(JsonMappers.DATA.readValue(asked.copy(), Task.class), asked.copy().length);
+            return new Task[0];
+        });
     }
 
     private List<Task> gather(String id) {
@@ -178,8 +188,7 @@ public final class Tasks implements LinkService {
 
     private static Optional<List<Task>> ask(Link link, String id, byte[] request) {
         try {
-            byte[] answer = link.call(new Opening(KIND, new TreeMap<>(Map.of("id", id))), request, ANSWER_WITHIN);
-            return Optional.of(List.of(JSON.readValue(answer, Task[].class)));
+            return Optional.of(List.of(CALL.ask(link, new Exchange(id, request))));
         } catch (IOException e) {
             LOG.debug("Failed to query tasks on {}: {}", link.peer(), e.getMessage());
             return Optional.empty();

@@ -81,8 +81,8 @@ final class AccessCluster implements InstantSource, Sealing {
         n1 = new Access(new View("n2"), directory, this, audit, LIMITS, this, () -> millis() * 1_000_000);
         n2 = new Access(new View("n1"), directory, this, audit, LIMITS, this, () -> millis() * 1_000_000);
         nodes.putAll(Map.of("n1", new LinkServices(), "n2", new LinkServices()));
-        n1.web().register(nodes.get("n1"));
-        n2.web().register(nodes.get("n2"));
+        n1.web().offer().register(nodes.get("n1"));
+        n2.web().offer().register(nodes.get("n2"));
     }
 
     Reply decide(Command command) {

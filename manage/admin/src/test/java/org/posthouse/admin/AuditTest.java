@@ -94,7 +94,7 @@ class AuditTest {
         List<Link> links = new ArrayList<>();
         Audit first = new Audit(folder.resolve("n1"), Audit.SHELF_BYTES_MAX, () -> links, cluster);
         record(first, "api", "while alone");
-        links.add(new DirectLink(new AuditCopies(second)));
+        links.add(new DirectLink(new AuditCopies(second).offer()));
         record(first, "api", "together");
         Wait.until(
                 "the copy",

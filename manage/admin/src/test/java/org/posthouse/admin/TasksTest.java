@@ -107,7 +107,8 @@ class TasksTest {
             if (slow) {
                 throw new SocketTimeoutException();
             }
-            return tasks.call(this, head, request);
+            assertThat(head.kind() + " " + head.fields().keySet()).isEqualTo("tasks [id]");
+            return tasks.offer().call(this, head, request);
         }
 
         @Override

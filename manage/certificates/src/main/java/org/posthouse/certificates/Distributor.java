@@ -1,7 +1,5 @@
 package org.posthouse.certificates;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,9 +9,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 import org.posthouse.cluster.Acme;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.Outsider;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.link.Link;
 import org.posthouse.wire.Pem;
 import org.posthouse.wire.TlsIdentity;
@@ -21,12 +21,12 @@ import org.posthouse.wire.TlsIdentity;
 /// Brings the certificate and the answers to HTTP-01 to the front ends ([CertificateReceiver]), and the certificate to
 /// this node's own ports. Every node does, so a front end needs a link to any one.
 public final class Distributor {
-    private static final Duration CALL_DEADLINE = Duration.ofSeconds(5);
+    private static final Duration IMAGE_WITHIN = Duration.ofSeconds(10);
 
     /// A front end that is not heard for so long is taken for down: after a restart its link needs a moment.
     private static final long ABSENT_MILLIS = 30_000;
 
-    private final Source source;
+    private final LocalNode node;
     private final CertificateKeys keys;
     private final Path file;
     private final InstantSource clock;
@@ -35,24 +35,9 @@ public final class Distributor {
     private long awaited;
     private long awaitedSince;
 
-    /// The cluster as a node has it.
-    public interface Source {
-        /// May be old.
-        Acme acme();
-
-        /// Confirmed by a majority: a node that is behind must not hand out a certificate of the past.
-        ClusterImage newest() throws IOException;
-
-        /// The links that stand.
-        List<Link> frontEnds();
-
-        /// The front ends that there should be, by their names as peers.
-        Set<String> expected();
-    }
-
     /// @param tls this node's folder of certificates
-    public Distributor(Source source, CertificateKeys keys, Path tls, InstantSource clock) {
-        this.source = source;
+    public Distributor(LocalNode node, CertificateKeys keys, Path tls, InstantSource clock) {
+        this.node = node;
         this.keys = keys;
         this.file = tls.resolve(TlsIdentity.ACME_FILE);
         this.clock = clock;
@@ -62,8 +47,8 @@ public final class Distributor {
     ///
     /// @throws IOException if one does not take it; the others have it then
     public synchronized void deliver() throws IOException {
-        long revision = source.acme().revision();
-        List<Link> links = source.frontEnds();
+        long revision = node.image().certificates().acme().revision();
+        List<Link> links = node.frontEnds().stream().filter(Link::up).toList();
         delivered.keySet().retainAll(links);
         List<Link> behind = links.stream()
                 .filter(link -> delivered.getOrDefault(link, 0L) < revision)
@@ -71,7 +56,8 @@ public final class Distributor {
         if (behind.isEmpty() && stored >= revision) {
             return;
         }
-        ClusterImage image = source.newest();
+        // A node that is behind must not hand out a certificate of the past.
+        ClusterImage image = node.newestImage(IMAGE_WITHIN);
         Acme acme = image.certificates().acme();
         Optional<Acme.Issued> issued = acme.issued();
         String pem = issued.isEmpty()
@@ -84,8 +70,7 @@ public final class Distributor {
                 if (image.certificates()
                         .refusal(link.peer(), link.certificate().fingerprint())
                         .isEmpty()) {
-                    var _ = link.call(
-                            CertificateReceiver.opening(image.version(), acme), pem.getBytes(US_ASCII), CALL_DEADLINE);
+                    CertificateReceiver.CALL.ask(link, CertificateReceiver.Delivered.of(image.version(), acme, pem));
                     delivered.put(link, acme.revision());
                 }
             } catch (IOException e) {
@@ -105,7 +90,7 @@ public final class Distributor {
     ///
     /// @throws IOException if one cannot, or there is none
     public synchronized boolean everywhere() throws IOException {
-        long revision = source.acme().revision();
+        long revision = node.image().certificates().acme().revision();
         if (awaited != revision) {
             awaited = revision;
             awaitedSince = clock.millis();
@@ -116,6 +101,16 @@ public final class Distributor {
         if (have.isEmpty() && waited) {
             throw new IOException("no front end is up to answer on port 80; without front ends use --dns");
         }
-        return !have.isEmpty() && (waited || have.containsAll(source.expected()));
+        return !have.isEmpty() && (waited || have.containsAll(expected()));
+    }
+
+    /// Returns the front ends that were admitted or heard, by their names as peers.
+    private List<String> expected() {
+        Stream<String> admitted = node.image().certificates().outsiders().values().stream()
+                .filter(one -> !one.evicted())
+                .map(Outsider::peer)
+                .filter(peer -> peer.startsWith(Outsider.FRONT_END));
+        return Stream.concat(admitted, node.frontEnds().stream().map(Link::peer))
+                .toList();
     }
 }

@@ -7,18 +7,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.posthouse.cluster.Outsider;
 import org.posthouse.link.Link;
-import org.posthouse.link.LinkService;
 import org.posthouse.link.LinkServices;
-import org.posthouse.link.Opening;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.posthouse.link.call.LinkNotice;
+import org.posthouse.link.call.RequestCodec;
 
-/// What the ports of the cluster show, as a node has heard it lately: a notice `port-certificate` for each.
+/// What the ports of the cluster show, as a node has heard it lately.
 
-public final class PortTable implements LinkService {
-    public static final String KIND = "port-certificate";
+public final class PortTable {
+    /// Tells a node of one port.
+    static final LinkNotice<ShownCertificate> NOTICE = new LinkNotice<>(
+            "port-certificate",
+            RequestCodec.fields(ShownCertificate::fields, ShownCertificate::parse),
+            LinkServices::nodesAndFrontEnds);
 
-    private static final Logger LOG = LoggerFactory.getLogger(PortTable.class);
     private static final long FORGOTTEN_MILLIS = 30_000;
     private static final int PORTS_OF_ONE_MAX = 16;
 
@@ -31,15 +32,10 @@ public final class PortTable implements LinkService {
         this.clock = clock;
     }
 
-    @Override
-    public void notice(Link from, Opening head, byte[] message) {
-        try {
-            ShownCertificate shown = ShownCertificate.parse(head);
-            if (LinkServices.nodes(from.peer()) || from.peer().equals(Outsider.FRONT_END + shown.owner())) {
-                put(shown);
-            }
-        } catch (IllegalArgumentException _) {
-            LOG.debug("Malformed port report from {}.", from.peer());
+    /// A front end may tell only of its own ports.
+    void hear(Link from, ShownCertificate shown) {
+        if (LinkServices.nodes(from.peer()) || from.peer().equals(Outsider.FRONT_END + shown.owner())) {
+            put(shown);
         }
     }
 

@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.posthouse.link.Link;
-import org.posthouse.link.Opening;
 import org.posthouse.wire.Balancers;
 import org.posthouse.wire.TlsIdentity;
 
@@ -41,7 +40,7 @@ public final class PortWatch {
                         seen.computeIfAbsent(port, _ -> probe(port, loaded)).shown())
                 .toList();
         for (ShownCertificate shown : all) {
-            nodes.forEach(node -> node.notice(new Opening(PortTable.KIND, shown.fields()), new byte[0]));
+            nodes.forEach(node -> PortTable.NOTICE.send(node, shown));
         }
         return all;
     }

@@ -6,6 +6,7 @@ import java.net.URI;
 import java.net.URL;
 import java.security.KeyPair;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
@@ -18,7 +19,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.posthouse.cluster.Acme;
 import org.posthouse.cluster.change.AcmeCommand;
+import org.posthouse.cluster.change.Reply;
 import org.posthouse.dns.MailDns;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.wire.LogText;
 import org.posthouse.wire.Pem;
 import org.shredzone.acme4j.AccountBuilder;
@@ -42,10 +45,12 @@ import org.slf4j.LoggerFactory;
 /// Gets and renews the certificate, a step at a time. Whatever counts against a server's limits is noted in the image
 /// before it is done, so the process may end at any moment. For one thread.
 public final class Renewer {
+    private static final Duration NOTE_WITHIN = Duration.ofSeconds(10);
     private static final Logger LOG = LoggerFactory.getLogger(Renewer.class);
     private static final long POLLING_MAX = 5 * RenewalSchedule.MINUTE;
 
-    private final Cluster cluster;
+    private final LocalNode node;
+    private final Distributor distributor;
     private final CertificateKeys keys;
     private final Network network;
     private final MailDns dns;
@@ -54,18 +59,6 @@ public final class Renewer {
     private Acme acme = Acme.NONE;
     private AcmeTransport transport; // from the first request on
     private Progress progress = new Progress("", 0);
-
-    /// What it needs of the cluster.
-    public interface Cluster {
-        /// As this node has it.
-        Acme acme();
-
-        /// @throws IOException unless it is in this node's image now
-        void note(AcmeCommand.NoteAcme step) throws IOException;
-
-        /// See [Distributor#everywhere].
-        boolean challengesEverywhere() throws IOException;
-    }
 
     /// The way to ACME servers.
     public interface Network {
@@ -88,8 +81,15 @@ public final class Renewer {
     }
 
     public Renewer(
-            Cluster cluster, CertificateKeys keys, Network network, MailDns dns, DnsHook hook, InstantSource clock) {
-        this.cluster = cluster;
+            LocalNode node,
+            Distributor distributor,
+            CertificateKeys keys,
+            Network network,
+            MailDns dns,
+            DnsHook hook,
+            InstantSource clock) {
+        this.node = node;
+        this.distributor = distributor;
         this.keys = keys;
         this.network = network;
         this.dns = dns;
@@ -101,7 +101,7 @@ public final class Renewer {
     ///
     /// @throws IOException if the cluster does not note it
     public void step() throws IOException {
-        acme = cluster.acme();
+        acme = node.image().certificates().acme();
         if (acme.order().isPresent() && !acme.order().map(Acme.Order::request).equals(acme.request())) {
             endOrder("", _ -> {});
         }
@@ -145,7 +145,10 @@ public final class Renewer {
 
     private void note(String text, Consumer<Acme.Next> changes) throws IOException {
         Acme next = acme.with(changes);
-        cluster.note(new AcmeCommand.NoteAcme(next, text));
+        Reply reply = node.submit(new AcmeCommand.NoteAcme(next, text), NOTE_WITHIN);
+        if (!node.newestImage(NOTE_WITHIN).certificates().acme().equals(next)) {
+            throw new IOException("the ACME state changed concurrently: " + reply.message());
+        }
         acme = next;
     }
 
@@ -265,7 +268,7 @@ public final class Renewer {
             progress.inDns = true;
             progress.since = clock.millis() + request().dnsWaitSeconds() * 1000L;
             progress.pollAt = progress.since;
-        } else if (request().dns() || cluster.challengesEverywhere()) {
+        } else if (request().dns() || distributor.everywhere()) {
             for (Challenge challenge : open.values()) {
                 if (challenge.getStatus() == Status.PENDING) {
                     challenge.trigger();

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,6 +27,7 @@ import org.posthouse.dns.DnsClient;
 import org.posthouse.dns.MailDns;
 import org.posthouse.link.Authority;
 import org.posthouse.link.Opening;
+import org.posthouse.link.call.RequestCodec;
 import org.posthouse.testkit.Wait;
 
 class RenewerTest {
@@ -81,7 +83,7 @@ class RenewerTest {
         site.deliver();
         Acme.Issued first = site.issued();
         Site.Front f1 = site.fronts.getFirst();
-        Opening old = CertificateReceiver.opening(site.newest().version(), site.acme());
+        var old = CertificateReceiver.Delivered.of(site.image().version(), site.acme(), "");
         assertThat(f1.get("/.well-known/acme-challenge/0mail_example_org")).startsWith("HTTP/1.1 404");
         site.after(ofDays(30).minusMinutes(1));
         assertThat(site.server.orders).hasSize(1);
@@ -90,7 +92,7 @@ class RenewerTest {
         site.after(ofMinutes(1));
         site.after(ofMinutes(1)); // f2 is waited for
         site.deliver();
-        f1.receiver.call(f1, old, new byte[0]);
+        f1.receiver.take(old);
 
         assertThat(site.issued().key()).isNotEqualTo(first.key());
         assertThat(f1.file).content().endsWith(site.issued().chain());
@@ -292,11 +294,25 @@ class RenewerTest {
     }
 
     @Test
+    void aCertificateTravelsAsReleased() throws IOException {
+        String page = "/.well-known/acme-challenge/t";
+        RequestCodec.Encoded sent = CertificateReceiver.CALL
+                .request()
+                .encode(new CertificateReceiver.Delivered(7, true, Map.of(page, "a"), "pem"));
+        assertThat(List.of(CertificateReceiver.CALL.name(), PortTable.NOTICE.name()))
+                .containsExactly("acme", "port-certificate");
+        assertThat(sent.fields()).isEqualTo(Map.of("version", "7", "http", "true", page, "a"));
+        assertThat(sent.body()).asString().isEqualTo("pem");
+    }
+
+    @Test
     void aFrontEndTellsOfItsOwnPortsOnly() throws IOException {
         PortTable table = new PortTable(site);
         for (String owner : List.of("f1", "f2")) {
             var shown = new ShownCertificate(owner, "smtp", 25, MAIL, "", "1", 0, 1, "");
-            table.notice(site.fronts.getFirst(), new Opening(PortTable.KIND, shown.fields()), new byte[0]);
+            table.hear(
+                    site.fronts.getFirst(),
+                    PortTable.NOTICE.codec().decode(new Opening("port-certificate", shown.fields()), new byte[0]));
         }
         assertThat(table.all()).extracting(ShownCertificate::owner).containsExactly("f1");
         site.after(ofMinutes(1));

@@ -14,10 +14,13 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.posthouse.calls.Calls;
 import org.posthouse.cluster.Acme;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.AcmeCommand;
@@ -26,19 +29,23 @@ import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.dns.DnsClient;
+import org.posthouse.feature.LocalNode;
+import org.posthouse.jobs.Background;
 import org.posthouse.link.Authority;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkStream;
 import org.posthouse.link.Opening;
 import org.posthouse.link.PeerCertificate;
+import org.posthouse.mailstore.MailStore;
 import org.posthouse.testkit.ScriptedNames;
 import org.posthouse.testkit.Wait;
 import org.posthouse.wire.Balancers;
 import org.posthouse.wire.TlsIdentity;
+import org.posthouse.wire.TrustedClock;
 
 /// A cluster as far as certificates go: the real image, renewer and distributor, two front ends' real receivers, and a
 /// clock that tests set.
-final class Site implements Renewer.Cluster, Distributor.Source, CertificateKeys, InstantSource, AutoCloseable {
+final class Site implements LocalNode, CertificateKeys, InstantSource, AutoCloseable {
     private static final List<Acme.Key> KEYS = new ArrayList<>(); // they take long to make
 
     final ScriptedNames names = new ScriptedNames();
@@ -115,7 +122,7 @@ final class Site implements Renewer.Cluster, Distributor.Source, CertificateKeys
         @Override
         public byte[] call(Opening head, byte[] request, Duration deadline, Consumer<LinkStream> underWay)
                 throws IOException {
-            return receiver.call(this, head, request);
+            return receiver.offer().call(this, head, request);
         }
 
         @Override
@@ -151,6 +158,7 @@ final class Site implements Renewer.Cluster, Distributor.Source, CertificateKeys
         distributor = new Distributor(this, this, folder.resolve("n1"), this);
         renewer = new Renewer(
                 this,
+                distributor,
                 this,
                 (_, _) -> {
                     Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port());
@@ -197,37 +205,88 @@ final class Site implements Renewer.Cluster, Distributor.Source, CertificateKeys
         return acme().issued().orElseThrow(() -> new AssertionError(acme().pause() + " " + acme().failedNames()));
     }
 
-    @Override
-    public Acme acme() {
+    Acme acme() {
         return image.certificates().acme();
     }
 
     @Override
-    public void note(AcmeCommand.NoteAcme step) {
-        if (notesLeft-- == 0) {
-            throw new Killed();
-        }
-        assertThat(submit(step).accepted()).isTrue();
+    public String name() {
+        return "n1";
     }
 
     @Override
-    public boolean challengesEverywhere() throws IOException {
-        return distributor.everywhere();
+    public Path folder() {
+        throw new UnsupportedOperationException();
     }
 
     @Override
-    public ClusterImage newest() {
+    public ClusterImage image() {
         return image;
     }
 
     @Override
-    public List<Link> frontEnds() {
-        return fronts.stream().filter(Link::up).map(Link.class::cast).toList();
+    public ClusterImage newestImage(Duration within) {
+        return image;
     }
 
     @Override
-    public Set<String> expected() {
-        return Set.of("front-end:f1", "front-end:f2");
+    public void onImage(Consumer<ClusterImage> listener) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Reply submit(Command command, Duration within) {
+        if (notesLeft-- == 0) {
+            throw new Killed();
+        }
+        Reply reply = submit((Command.Family) command);
+        assertThat(reply.accepted()).isTrue();
+        return reply;
+    }
+
+    @Override
+    public boolean coordinates() {
+        return true;
+    }
+
+    @Override
+    public boolean stopped() {
+        return false;
+    }
+
+    @Override
+    public Optional<MailStore> store(String virtualServer) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Calls calls() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public List<Link> peers() {
+        return List.of();
+    }
+
+    @Override
+    public TrustedClock clock() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public RandomGenerator random() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Background background() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public List<Link> frontEnds() {
+        return List.copyOf(fronts);
     }
 
     @Override

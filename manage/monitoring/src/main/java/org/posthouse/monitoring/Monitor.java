@@ -6,11 +6,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
-import org.posthouse.link.Link;
-import org.posthouse.link.LinkService;
+import org.posthouse.feature.LocalNode;
+import org.posthouse.link.call.Offer;
 
 /// Monitoring on one node. In each round, the node in charge records history, decides alerts and sends notices. That
 /// is the coordinator, or without one the first node that answers.
@@ -23,7 +22,8 @@ public final class Monitor implements Monitoring {
 
     private static final int ROUNDS_PER_HISTORY_SAVE = 6;
 
-    private final Node node;
+    private final LocalNode node;
+    private final Sources sources;
     private final History history;
     private final AlertLog log;
     private final Alerts alerts;
@@ -31,45 +31,42 @@ public final class Monitor implements Monitoring {
     private final Sampler sampler = new Sampler();
     private long saves;
 
-    /// The node that it runs on.
-    public interface Node {
-        String name();
-
-        /// As `status --json` prints it.
+    /// What a monitor watches, and where it reports.
+    public interface Sources {
+        /// Returns the status as `status --json` prints it.
         JsonNode status();
 
-        /// Its `cluster` and `nodes` at least, at less cost.
+        /// Returns at least the status's `cluster` and `nodes`, at less cost.
         JsonNode membership();
 
-        /// The standing links to other nodes.
-        List<Link> peers();
-
-        /// To all receivers.
+        /// Returns the channels to all receivers.
         List<Channel> channels();
     }
 
     /// @param senders runs each attempt to send a notice
-    public Monitor(Node node, Path folder, Executor senders, InstantSource clock) {
+    public Monitor(LocalNode node, Sources sources, Executor senders, InstantSource clock) {
+        Path folder = node.folder().resolve("monitoring");
+        this.sources = sources;
         this.node = node;
         this.history = new History(folder.resolve("history"), clock);
         this.log = new AlertLog(folder.resolve("alerts"));
         this.alerts = new Alerts(log, clock);
-        this.notifier = new Notifier(log, node, senders, clock);
+        this.notifier = new Notifier(log, node, sources::channels, senders, clock);
     }
 
-    /// What it offers to other nodes, by kind.
-    public Map<String, LinkService> services() {
-        return Map.of(history.files.kind(), history.files, log.files.kind(), log.files);
+    /// Returns the calls by which nodes exchange history and alerts.
+    public List<Offer> calls() {
+        return List.of(history.files.offer(), log.files.offer());
     }
 
     /// To be called after each [#PAUSE], by one thread.
     public void round() {
-        if (!inCharge(node.membership()).equals(node.name())) {
+        if (!inCharge(sources.membership()).equals(node.name())) {
             sampler.pause();
             alerts.pause();
             return;
         }
-        JsonNode status = node.status();
+        JsonNode status = sources.status();
         Activity activity = Activity.in(status);
         log.files.sync(node.peers());
         if (quorum(status)) {
@@ -132,7 +129,7 @@ public final class Monitor implements Monitoring {
 
     @Override
     public List<Trouble> troubles() {
-        return Trouble.in(node.status());
+        return Trouble.in(sources.status());
     }
 
     @Override
@@ -147,6 +144,6 @@ public final class Monitor implements Monitoring {
 
     @Override
     public Scrape metrics(String accept) {
-        return StatusMetrics.of(node.status(), accept);
+        return StatusMetrics.of(sources.status(), accept);
     }
 }

@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.posthouse.feature.LocalNode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,21 +21,23 @@ final class Notifier {
     private static final Duration RESOLVED_NEWS = Duration.ofDays(1);
 
     private final AlertLog log;
-    private final Monitor.Node node;
+    private final LocalNode node;
+    private final Supplier<List<Channel>> channels;
     private final Executor senders;
     private final InstantSource clock;
     private final Set<String> busy = ConcurrentHashMap.newKeySet();
     private final Map<String, Integer> pauses = new ConcurrentHashMap<>();
 
-    Notifier(AlertLog log, Monitor.Node node, Executor senders, InstantSource clock) {
+    Notifier(AlertLog log, LocalNode node, Supplier<List<Channel>> channels, Executor senders, InstantSource clock) {
         this.log = log;
         this.node = node;
+        this.channels = channels;
         this.senders = senders;
         this.clock = clock;
     }
 
     void round(String cluster) {
-        for (Channel channel : node.channels()) {
+        for (Channel channel : channels.get()) {
             if (pauses.computeIfPresent(channel.name(), (_, left) -> left > 1 ? left - 1 : null) == null
                     && busy.add(channel.name())) {
                 senders.execute(() -> {

@@ -6,13 +6,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.function.Supplier;
 import org.posthouse.link.Link;
-import org.posthouse.link.LinkService;
-import org.posthouse.link.Opening;
+import org.posthouse.link.call.Codec;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.RequestCodec;
 
 /// What one node or front end has counted since it started.
 ///
@@ -33,8 +32,9 @@ public record Reading(
         List<Server> servers,
         SortedMap<String, String> failingBlockLists,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) long clockAheadMillis) {
-    /// The call that answers with one.
-    public static final String KIND = "reading";
+    /// Asks a node or a front end for its reading.
+    public static final LinkCall<Void, Reading> CALL =
+            LinkCall.of("reading", RequestCodec.NONE, Codec.json(Reading.class));
 
     public Reading {
         // An earlier release sends none.
@@ -59,25 +59,14 @@ public record Reading(
     /// @param full whether mail that is to be quarantined is deferred
     public record Quarantine(long messages, long bytes, long bytesMax, boolean full) {}
 
-    /// Answers the call.
-    public static LinkService service(Supplier<Reading> own) {
-        return new LinkService() {
-            @Override
-            public byte[] call(Link from, Opening head, byte[] request) {
-                return MonitoringJson.bytes(own.get());
-            }
-        };
-    }
-
     /// Asks all at once, and leaves out those that do not answer in time.
     public static List<Reading> gather(List<Link> processes, Duration deadline) {
-        Opening head = new Opening(KIND, new TreeMap<>());
         List<Future<Reading>> answers = new ArrayList<>();
         // Platform threads, because virtual ones would queue behind the mail.
         try (var tasks = Executors.newThreadPerTaskExecutor(
                 Thread.ofPlatform().daemon().name("reading").factory())) {
-            processes.forEach(link -> answers.add(
-                    tasks.submit(() -> MonitoringJson.read(link.call(head, new byte[0], deadline), Reading.class))));
+            processes.forEach(
+                    link -> answers.add(tasks.submit(() -> CALL.within(deadline).ask(link, null))));
         }
         return answers.stream()
                 .filter(answer -> answer.state() == Future.State.SUCCESS)

@@ -21,8 +21,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.posthouse.link.Link;
-import org.posthouse.link.LinkService;
-import org.posthouse.link.Opening;
+import org.posthouse.link.call.Codec;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.Offer;
+import org.posthouse.link.call.RequestCodec;
 import org.posthouse.wire.AtomicFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,16 +34,18 @@ import org.slf4j.LoggerFactory;
 ///
 /// A call with `file` empty answers with the checksums of all; one with a name merges the request into that file, and
 /// answers with the result. On disk a file begins with its CRC-32C.
-final class SharedFiles implements LinkService {
+final class SharedFiles {
     private static final Logger LOG = LoggerFactory.getLogger(SharedFiles.class);
-    private static final Duration DEADLINE = Duration.ofSeconds(2);
     private static final byte[] NONE = {};
 
     private final Path folder;
+    private final LinkCall<Version, byte[]> call;
     private final Predicate<String> wanted;
     private final BinaryOperator<byte[]> merger;
     private final Map<String, byte[]> files = new ConcurrentHashMap<>();
     private final Map<String, Integer> saved = new HashMap<>();
+
+    private record Version(String file, byte[] content) {}
 
     private record Checksums(Map<String, Integer> files) {}
 
@@ -49,6 +53,13 @@ final class SharedFiles implements LinkService {
     /// @param merger commutative and idempotent; either version may have no bytes
     SharedFiles(Path folder, Predicate<String> wanted, BinaryOperator<byte[]> merger) {
         this.folder = folder;
+        this.call = LinkCall.of(
+                        "monitoring-" + folder.getFileName(),
+                        new RequestCodec<Version>(
+                                own -> new RequestCodec.Encoded(Map.of("file", own.file()), own.content()),
+                                (head, body) -> new Version(head.field("file"), body)),
+                        Codec.BYTES)
+                .within(Duration.ofSeconds(2));
         this.wanted = wanted;
         this.merger = merger;
         try (Stream<Path> found = Files.isDirectory(folder) ? Files.list(folder) : Stream.empty()) {
@@ -69,11 +80,6 @@ final class SharedFiles implements LinkService {
             LOG.warn("{} is damaged, fetching it from the other nodes.", folder.resolve(name));
             saved.put(name, 0);
         }
-    }
-
-    /// Of its calls.
-    String kind() {
-        return "monitoring-" + folder.getFileName();
     }
 
     /// No bytes if there is no such file. Do not change them.
@@ -112,17 +118,17 @@ final class SharedFiles implements LinkService {
     }
 
     private byte[] ask(Link node, String name) throws IOException {
-        return node.call(new Opening(kind(), new TreeMap<>(Map.of("file", name))), get(name), DEADLINE);
+        return call.ask(node, new Version(name, get(name)));
     }
 
-    @Override
-    public byte[] call(Link from, Opening head, byte[] request) {
-        String name = head.field("file");
-        if (name.isEmpty()) {
-            return MonitoringJson.bytes(new Checksums(checksums()));
-        }
-        merge(name, request);
-        return get(name);
+    Offer offer() {
+        return call.answeredBy((_, theirs) -> {
+            if (theirs.file().isEmpty()) {
+                return MonitoringJson.bytes(new Checksums(checksums()));
+            }
+            merge(theirs.file(), theirs.content());
+            return get(theirs.file());
+        });
     }
 
     /// Writes what has changed, and deletes what is no longer wanted.

@@ -16,15 +16,26 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.calls.Calls;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.change.Command;
+import org.posthouse.cluster.change.Reply;
+import org.posthouse.feature.LocalNode;
+import org.posthouse.jobs.Background;
 import org.posthouse.link.Link;
+import org.posthouse.link.LinkServices;
 import org.posthouse.link.LinkStream;
 import org.posthouse.link.Opening;
 import org.posthouse.link.PeerCertificate;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.wire.TrustedClock;
 
 /// Three monitors on simulated time, through the loss of nodes and of the quorum.
 final class MonitorTest {
@@ -39,7 +50,7 @@ final class MonitorTest {
     private final List<Channel> channels = new ArrayList<>();
     private Instant now = Instant.parse("2026-03-01T00:00:00Z");
 
-    private final class FakeNode implements Monitor.Node {
+    private final class FakeNode implements LocalNode, Monitor.Sources {
         private final String name;
 
         FakeNode(String name) {
@@ -49,6 +60,66 @@ final class MonitorTest {
         @Override
         public String name() {
             return name;
+        }
+
+        @Override
+        public Path folder() {
+            return folder.resolve(name);
+        }
+
+        @Override
+        public ClusterImage image() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public ClusterImage newestImage(Duration within) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void onImage(Consumer<ClusterImage> listener) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Reply submit(Command command, Duration within) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public boolean coordinates() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public boolean stopped() {
+            return false;
+        }
+
+        @Override
+        public Optional<MailStore> store(String virtualServer) {
+            return Optional.empty();
+        }
+
+        @Override
+        public Calls calls() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public TrustedClock clock() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public RandomGenerator random() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Background background() {
+            throw new UnsupportedOperationException();
         }
 
         @Override
@@ -79,7 +150,11 @@ final class MonitorTest {
         @Override
         public byte[] call(Opening head, byte[] request, Duration deadline, Consumer<LinkStream> underWay)
                 throws IOException {
-            return monitor.services().get(head.kind()).call(this, head, request);
+            assertThat(head.kind()).isIn("monitoring-history", "monitoring-alerts");
+            assertThat(head.fields()).containsOnlyKeys("file");
+            LinkServices services = new LinkServices();
+            monitor.calls().forEach(offer -> offer.register(services));
+            return services.service(head.kind()).orElseThrow().call(this, head, request);
         }
 
         @Override
@@ -120,8 +195,10 @@ final class MonitorTest {
     private void only(String... nodes) {
         running.keySet().retainAll(List.of(nodes));
         for (String name : nodes) {
-            running.computeIfAbsent(
-                    name, _ -> new Monitor(new FakeNode(name), folder.resolve(name), Runnable::run, () -> now));
+            running.computeIfAbsent(name, _ -> {
+                FakeNode node = new FakeNode(name);
+                return new Monitor(node, node, Runnable::run, () -> now);
+            });
         }
         status.withObject("/cluster").put("coordinator", nodes.length > 1 ? nodes[0] : "");
         status.withObject("/cluster/quorum").put("held", nodes.length > 1);
@@ -224,7 +301,7 @@ final class MonitorTest {
         process.put("started", 2000).withObject("/mail").put("accepted", 20);
         rounds(6);
         only();
-        Path day = folder.resolve("n1/history/20513");
+        Path day = folder.resolve("n1/monitoring/history/20513");
         byte[] damaged = Files.readAllBytes(day);
         damaged[4] = 0x7f;
         Files.write(day, damaged);

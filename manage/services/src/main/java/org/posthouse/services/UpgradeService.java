@@ -2,35 +2,37 @@ package org.posthouse.services;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.posthouse.agent.FormatHold;
-import org.posthouse.agent.NodeAgent;
-import org.posthouse.link.Link;
-import org.posthouse.link.LinkService;
-import org.posthouse.link.Opening;
+import org.posthouse.feature.Feature;
+import org.posthouse.feature.LocalNode;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.call.Codec;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.Offer;
+import org.posthouse.link.call.RequestCodec;
 import org.posthouse.services.machine.Build;
-import org.posthouse.services.text.Reports;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A node's part in `upgrade`. Earlier and later releases ask it too: add to it, change nothing.
-public final class UpgradeService implements LinkService {
-    public static final String KIND = "upgrade";
+public final class UpgradeService implements Feature {
+    public static final LinkCall<Step, Answer> CALL = LinkCall.of(
+                    "upgrade", RequestCodec.field("step", Step::name, Step::valueOf), Codec.json(Answer.class))
+            .from(LinkServices::operators)
+            .within(Duration.ofMinutes(2));
 
     private static final Logger LOG = LoggerFactory.getLogger(UpgradeService.class);
-    private static final Duration ANSWER_MAX = Duration.ofMinutes(2);
-    private static final String STEP = "step";
 
     private final Build running;
     private final Optional<String> launcher = Optional.ofNullable(System.getenv(Build.INSTALLED));
-    private final Path folder;
-    private final NodeAgent agent;
+    private final LocalNode node;
+    private final Supplier<FormatHold> hold;
 
     public enum Step {
         /// Only answer.
@@ -52,37 +54,36 @@ public final class UpgradeService implements LinkService {
         public static final Answer NONE = new Answer(Build.UNKNOWN, Build.UNKNOWN, false, 0);
     }
 
-    public UpgradeService(Path folder, NodeAgent agent) throws IOException {
+    public UpgradeService(LocalNode node, Supplier<FormatHold> hold) throws IOException {
         this.running = Build.own();
-        this.folder = folder;
-        this.agent = agent;
+        this.node = node;
+        this.hold = hold;
     }
 
     @Override
-    public byte[] call(Link from, Opening head, byte[] request) throws IOException {
-        int level = agent.image().created() ? agent.image().featureLevel() : 0;
+    public List<Offer> calls() {
+        return List.of(CALL.answeredBy((caller, step) -> answer(caller.peer(), step)));
+    }
+
+    private Answer answer(String from, Step step) throws IOException {
+        int level = node.image().created() ? node.image().featureLevel() : 0;
         Build installed = Build.UNKNOWN;
-        switch (Step.valueOf(head.field(STEP))) {
+        switch (step) {
             case TELL -> {}
             case INSPECT -> installed = launcher.map(Build::at).orElse(installed);
             case RESTART -> restart(from, level);
-            case FINISH -> agent.formatHold().release();
+            case FINISH -> hold.get().release();
         }
-        return Reports.JSON.writeValueAsBytes(new Answer(running, installed, launcher.isPresent(), level));
+        return new Answer(running, installed, launcher.isPresent(), level);
     }
 
-    private void restart(Link from, int level) throws IOException {
+    private void restart(String from, int level) throws IOException {
         if (launcher.isEmpty() || level == 0) {
             throw new IOException(launcher.isEmpty() ? "nothing would start it again" : "it is still starting");
         }
-        FormatHold.write(folder, level);
-        LOG.info("Restarting with the installed program, as requested by {}.", from.peer());
+        FormatHold.write(node.folder(), level);
+        LOG.info("Restarting with the installed program, as requested by {}.", from);
         // After the answer has left.
         CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(() -> System.exit(0));
-    }
-
-    public static Answer ask(Link node, Step step) throws IOException {
-        Opening head = new Opening(KIND, new TreeMap<>(Map.of(STEP, step.name())));
-        return Reports.JSON.readValue(node.call(head, new byte[0], ANSWER_MAX), Answer.class);
     }
 }

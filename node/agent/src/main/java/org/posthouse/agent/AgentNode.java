@@ -14,6 +14,7 @@ import org.posthouse.calls.Calls;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Reply;
+import org.posthouse.feature.FrontEndExit;
 import org.posthouse.feature.LocalNode;
 import org.posthouse.jobs.Background;
 import org.posthouse.link.Link;
@@ -117,6 +118,14 @@ public final class AgentNode implements LocalNode, CallRoutes {
         return agent().stream()
                 .flatMap(started -> started.links().standing().stream())
                 .filter(link -> LinkServices.nodes(link.peer()))
+                .toList();
+    }
+
+    @Override
+    public List<Link> frontEnds() {
+        return agent().stream()
+                .flatMap(started -> started.exits().stream())
+                .map(FrontEndExit::link)
                 .toList();
     }
 

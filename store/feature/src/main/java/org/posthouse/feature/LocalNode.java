@@ -81,6 +81,11 @@ public interface LocalNode {
                 .open(opening);
     }
 
+    /// Returns the links over which front ends were heard in the last minutes. Some may be down.
+    default List<Link> frontEnds() {
+        return List.of();
+    }
+
     TrustedClock clock();
 
     /// Returns randomness that is good enough for ids and keys.

@@ -11,6 +11,12 @@ import org.posthouse.link.Link;
 /// @param link empty if this node calls itself
 /// @param fields all head fields
 public record CallContext(String peer, Optional<Link> link, Map<String, String> fields) {
+    /// Returns a head field that must be there.
+    public String field(String name) throws IOException {
+        return Optional.ofNullable(fields.get(name))
+                .orElseThrow(() -> new IOException("this call needs the field '" + name + "'"));
+    }
+
     /// Returns the caller's link, for a handler that checks its certificate or address.
     public Link remote() throws IOException {
         return link.orElseThrow(() -> new IOException("this call must come over a link"));

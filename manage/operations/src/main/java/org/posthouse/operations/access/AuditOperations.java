@@ -10,13 +10,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.admin.AuditEntry;
 import org.posthouse.admin.AuditQuery;
+import org.posthouse.admin.AuditService;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.Op;
 import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.Failures.UsageException;
-import org.posthouse.services.AuditService;
 import org.posthouse.services.text.Since;
 import org.posthouse.wire.LogText;
 
@@ -49,7 +49,7 @@ public final class AuditOperations {
             }
             var query = new AuditQuery(
                     who.orElse(""), words.orElse(""), since.orElse(0L) * 1000, until.orElse(0L) * 1000, max);
-            AuditQuery.Found found = call.control().call(node -> AuditService.find(node, query));
+            AuditQuery.Found found = call.control().calls().call(AuditService.FIND, query);
             if (found.more()) {
                 call.tell("There are older entries: --until "
                         + found.entries().getLast().time() + " shows them.");

@@ -75,11 +75,6 @@ public final class ClusterControl implements AutoCloseable {
     private boolean majorityAwaited;
     private volatile Set<String> late = Set.of(); // at the last status; these are asked last
 
-    /// A call of one of a node's services.
-    public interface Call<T> {
-        T make(Link node) throws IOException;
-    }
-
     /// No node answered; one may in a moment.
     public static final class NoAnswerException extends IOException {
         private static final long serialVersionUID = 1;
@@ -355,6 +350,11 @@ public final class ClusterControl implements AutoCloseable {
         return new Calls(new OperatorRoutes(this, this::audited), Background.system());
     }
 
+    /// Waits for a link, and returns the links that stand, for a command that makes its own calls.
+    public List<Link> nodes() throws IOException {
+        return inOrderOfAsking().stream().map(this::audited).toList();
+    }
+
     /// The links that stand now.
     public List<Link> standing() {
         return links.standing();
@@ -439,50 +439,6 @@ public final class ClusterControl implements AutoCloseable {
     private Link audited(Link node) {
         audit.ifPresent(command -> command.calls(folder, node));
         return node;
-    }
-
-    /// Calls all nodes that can be reached.
-    ///
-    /// @throws IOException if none answers
-    public <T> List<T> callAll(Call<T> call) throws IOException {
-        IOException last = new NoAnswerException(anyNode().peer() + " does not answer", null);
-        List<T> answers = new ArrayList<>();
-        List<String> timedOut = new ArrayList<>();
-        for (Link node : links.standing()) {
-            try {
-                answers.add(call.make(audited(node)));
-            } catch (SocketTimeoutException e) {
-                timedOut.add(node.peer());
-                last = e;
-            } catch (IOException e) {
-                last = e;
-            }
-        }
-        if (answers.isEmpty()) {
-            throw last instanceof SocketTimeoutException ? busy(timedOut, last) : last;
-        }
-        return answers;
-    }
-
-    /// Calls one node after the other until one answers.
-    public <T> T call(Call<T> call) throws IOException {
-        return firstAnswer(node -> call.make(audited(node)));
-    }
-
-    private <T> T firstAnswer(Call<T> call) throws IOException {
-        IOException last = null;
-        List<String> timedOut = new ArrayList<>();
-        for (Link node : inOrderOfAsking()) {
-            try {
-                return call.make(node);
-            } catch (SocketTimeoutException e) {
-                timedOut.add(node.peer());
-                last = e;
-            } catch (IOException e) {
-                last = e;
-            }
-        }
-        throw unanswered(last, timedOut);
     }
 
     /// Waits for a link, and returns all that stand. Nodes that were late at the last status come last.

@@ -9,9 +9,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.posthouse.admin.AuditEntry;
+import org.posthouse.admin.AuditService;
 import org.posthouse.link.Link;
-import org.posthouse.link.Opening;
-import org.posthouse.services.AuditService;
 import org.posthouse.services.machine.Installation;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -75,7 +74,7 @@ public final class CommandAudit {
         fields.putAll(localChange);
         fields.putAll(Map.of("outcome", part.outcome(), "reason", part.reason()));
         try {
-            byte[] _ = node.call(new Opening(AuditService.KIND, fields), new byte[0], DEADLINE);
+            AuditService.REPORT.ask(node, fields);
         } catch (IOException e) {
             LOG.debug(
                     "{} does not record this command; it may be of an earlier release: {}",

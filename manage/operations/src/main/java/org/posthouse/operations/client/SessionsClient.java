@@ -1,23 +1,16 @@
 package org.posthouse.operations.client;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Node;
-import org.posthouse.link.Link;
-import org.posthouse.link.Opening;
-import org.posthouse.services.SessionsService;
+import org.posthouse.session.SessionsService;
 
 /// Lists mail sessions by asking each node's [SessionsService].
 public final class SessionsClient {
-    private static final Duration ANSWER_MAX = Duration.ofSeconds(5);
-
     private SessionsClient() {}
 
     /// Asks all nodes that are up.
@@ -33,7 +26,7 @@ public final class SessionsClient {
         List<SessionsService.Row> rows = new ArrayList<>();
         for (Node node : image.nodes().values().stream().filter(Node::up).toList()) {
             try {
-                List<SessionsService.Row> its = ask(control.own(node.name()), user);
+                List<SessionsService.Row> its = List.of(SessionsService.CALL.ask(control.own(node.name()), user));
                 rows.addAll(its);
                 if (its.size() == SessionsService.LISTED_MAX) {
                     missing.accept("Of the sessions on " + node.name() + " only " + SessionsService.LISTED_MAX
@@ -46,14 +39,5 @@ public final class SessionsClient {
         control.caller().ifPresent(caller -> rows.removeIf(row -> !caller.sees(row.user())));
         rows.sort(Comparator.comparing(SessionsService.Row::user).thenComparing(SessionsService.Row::since));
         return rows;
-    }
-
-    private static List<SessionsService.Row> ask(Link node, String user) throws IOException {
-        byte[] answer = node.call(
-                new Opening(
-                        SessionsService.KIND, new TreeMap<>(Map.of("user", user, SessionsService.PROTOCOLS, "yes"))),
-                new byte[0],
-                ANSWER_MAX);
-        return List.of(SessionsService.JSON.readValue(answer, SessionsService.Row[].class));
     }
 }

@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Locale;
 import org.posthouse.agent.SiteStatus;
 import org.posthouse.agent.StatusReport;
+import org.posthouse.certificates.CertificateReport;
 import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.SharedStorage;
 import org.posthouse.monitoring.Activity;
 import org.posthouse.monitoring.Trouble;
-import org.posthouse.services.CertificateReport;
 import org.posthouse.services.health.ReplicaTroubles;
 import org.posthouse.services.health.SiteTroubles;
 import org.posthouse.services.health.Troubles;
@@ -59,7 +59,7 @@ public final class StatusText {
         }
         CertificateReport certificates = CertificateReport.in(status);
         if (!certificates.ports().isEmpty()) {
-            text.append('\n').append(certificates.table());
+            text.append('\n').append(CertificateText.table(certificates));
         }
         StatusReport.spamAdvice(status).ifPresent(advice -> text.append('\n').append(wrapped("", "", advice)));
         String growth = status.path("growthAdvice").asText("");

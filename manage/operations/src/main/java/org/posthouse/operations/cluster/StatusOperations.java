@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.posthouse.agent.StatusReport;
+import org.posthouse.certificates.CertificateReport;
 import org.posthouse.monitoring.Activity;
 import org.posthouse.monitoring.NagiosCheck;
 import org.posthouse.monitoring.Trouble;
@@ -27,7 +28,6 @@ import org.posthouse.operations.client.Failures.UsageException;
 import org.posthouse.operations.client.MonitoringClient;
 import org.posthouse.operations.client.StatusQuery;
 import org.posthouse.operations.client.StatusText;
-import org.posthouse.services.CertificateReport;
 
 @Topic(name = "status")
 public final class StatusOperations {

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.posthouse.certificates.CertificateReport;
 import org.posthouse.certificates.RenewalSchedule;
 import org.posthouse.cluster.Acme;
 import org.posthouse.cluster.ClusterImage;
@@ -32,11 +33,11 @@ import org.posthouse.operations.Op;
 import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Topic;
 import org.posthouse.operations.Waiting;
+import org.posthouse.operations.client.CertificateText;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.client.Failures.UsageException;
 import org.posthouse.operations.client.MonitoringClient;
-import org.posthouse.services.CertificateReport;
 import org.posthouse.services.checks.ZoneRecords;
 import org.posthouse.transport.HostNames;
 import org.posthouse.wire.Pem;
@@ -114,7 +115,7 @@ public final class CertificateOperations {
         default Object text(Ordered result) {
             return switch (result) {
                 case Submitted(var done) -> done;
-                case Awaited awaited -> awaited.report().text(System.currentTimeMillis());
+                case Awaited awaited -> CertificateText.of(awaited.report(), System.currentTimeMillis());
             };
         }
 
@@ -234,7 +235,7 @@ public final class CertificateOperations {
 
         @Override
         public Object text(CertificateReport report) {
-            return report.text(System.currentTimeMillis());
+            return CertificateText.of(report, System.currentTimeMillis());
         }
     }
 

@@ -61,9 +61,9 @@ import org.posthouse.operations.client.Failures.UsageException;
 import org.posthouse.operations.client.SessionsClient;
 import org.posthouse.operations.client.TransferClient;
 import org.posthouse.pop3.UidlImport;
-import org.posthouse.services.SessionsService;
 import org.posthouse.services.text.Reports;
 import org.posthouse.services.text.TextTable;
+import org.posthouse.session.SessionsService;
 import org.posthouse.wire.LogText;
 
 @Topic(name = "user", help = "Add, list, change and remove users.")

@@ -5,12 +5,14 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
-import org.posthouse.agent.NodeAgent;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.dns.DnsClient;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.feature.RegistryTable;
 import org.posthouse.feature.secrets.Keyring;
 import org.posthouse.feature.secrets.Secrets;
@@ -18,13 +20,14 @@ import org.posthouse.monitoring.Channel;
 import org.posthouse.monitoring.Notice;
 import org.posthouse.monitoring.Receiver;
 import org.posthouse.monitoring.Webhook;
-import org.posthouse.services.checks.SendingAddresses;
 import org.posthouse.transport.Dialer;
 import org.posthouse.transport.DirectMail;
 import org.posthouse.transport.node.HostDialer;
 
 /// A node's ways to the receivers of alerts.
-public record AlertChannels(NodeAgent agent, Secrets secrets, DirectMail mail) {
+///
+/// @param hostName returns a name that the cluster's mail leaves with
+public record AlertChannels(LocalNode node, Secrets secrets, DirectMail mail, Supplier<Optional<String>> hostName) {
     public static final RegistryTable<Receiver> RECEIVERS = new RegistryTable<>(Receiver.TABLE, Receiver.class);
     private static final Duration QUERY_DEADLINE = Duration.ofSeconds(10);
 
@@ -40,7 +43,7 @@ public record AlertChannels(NodeAgent agent, Secrets secrets, DirectMail mail) {
     }
 
     List<Channel> all() {
-        ClusterImage image = agent.image();
+        ClusterImage image = node.image();
         return RECEIVERS
                 .all(image)
                 .flatMap(receiver -> receiver.webhook()
@@ -79,8 +82,8 @@ public record AlertChannels(NodeAgent agent, Secrets secrets, DirectMail mail) {
 
     /// From the domain that the cluster's host name lies in, if that is one of its own.
     private void send(Notice notice, String to) throws IOException {
-        String helo = SendingAddresses.helo(agent).orElse(notice.node());
-        String domain = agent.image().directory().domains().keySet().stream()
+        String helo = hostName.get().orElse(notice.node());
+        String domain = node.image().directory().domains().keySet().stream()
                 .map(Addresses::asciiDomain)
                 .max(Comparator.comparing(own -> ("." + helo).endsWith("." + own)))
                 .orElse(helo);

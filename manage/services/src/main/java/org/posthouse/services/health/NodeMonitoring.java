@@ -5,13 +5,22 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Gatherers;
-import org.posthouse.agent.NodeAgent;
-import org.posthouse.link.Link;
-import org.posthouse.link.LinkService;
+import org.posthouse.agent.StatusReport;
+import org.posthouse.certificates.CertificateReport;
+import org.posthouse.certificates.NodeCertificates;
+import org.posthouse.feature.Feature;
+import org.posthouse.feature.LocalNode;
+import org.posthouse.jobs.Tick;
 import org.posthouse.link.LinkServices;
-import org.posthouse.link.Opening;
+import org.posthouse.link.call.Codec;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.Offer;
+import org.posthouse.link.call.RequestCodec;
 import org.posthouse.monitoring.Activity;
 import org.posthouse.monitoring.Alert;
 import org.posthouse.monitoring.Channel;
@@ -20,22 +29,29 @@ import org.posthouse.monitoring.Monitoring;
 import org.posthouse.monitoring.Notice;
 import org.posthouse.monitoring.Reading;
 import org.posthouse.monitoring.Receiver;
-import org.posthouse.services.CertificateReport;
-import org.posthouse.services.NodeCertificates;
-import org.posthouse.services.Repeating;
-import org.posthouse.services.machine.NodeSetup;
 import org.posthouse.services.text.Reports;
-import org.posthouse.wire.TrustedClock;
 
-/// Wires a node to `monitoring`. The call `monitoring` has the field `do`: `activity`, `alerts`, or `test` (with
-/// `receiver`, `""` for all). Answers are JSON.
-public final class NodeMonitoring implements Monitor.Node, LinkService {
-    public static final String KIND = "monitoring";
+/// Runs a node's [Monitor] on its status, and answers operators' questions about activity and alerts.
+public final class NodeMonitoring implements Feature, Monitor.Sources {
+    private static final String DO = "do";
+
+    /// Returns an [Activity] as a tree, which keeps the fields of later releases.
+    public static final LinkCall<Void, JsonNode> ACTIVITY = declare(plain("activity"), JsonNode.class);
+
+    public static final LinkCall<Void, Listed> ALERTS = declare(plain("alerts"), Listed.class);
+
+    /// Sends a test notice to the named receiver, or for `""` to all.
+    public static final LinkCall<String, Tested[]> TEST = declare(
+                    RequestCodec.<String>fields(
+                            receiver -> Map.of(DO, "test", "receiver", receiver), head -> head.field("receiver")),
+                    Tested[].class)
+            .within(Duration.ofMinutes(3));
+
     private static final Duration FRESH = Duration.ofSeconds(1);
     private static final Duration DEADLINE = Duration.ofSeconds(3);
 
-    private final String name;
-    private final NodeAgent agent;
+    private final LocalNode node;
+    private final Supplier<StatusReport> cluster;
     private final Readings readings;
     private final NodeCertificates certificates;
     private final AlertChannels channels;
@@ -49,50 +65,68 @@ public final class NodeMonitoring implements Monitor.Node, LinkService {
     public record Tested(String receiver, String to, String error) {}
 
     public NodeMonitoring(
-            NodeSetup setup,
-            NodeAgent agent,
+            LocalNode node,
+            Supplier<StatusReport> cluster,
             Readings readings,
             NodeCertificates certificates,
             AlertChannels channels) {
-        this.name = setup.name();
-        this.agent = agent;
+        this.node = node;
+        this.cluster = cluster;
         this.readings = readings;
         this.certificates = certificates;
         this.channels = channels;
-        this.monitor = new Monitor(
-                this, setup.folder().resolve("monitoring"), Thread::startVirtualThread, TrustedClock.system());
+        this.monitor = new Monitor(node, this, node.background().threads("alert"), node.clock());
+    }
+
+    private static <Q, A> LinkCall<Q, A> declare(RequestCodec<Q> request, Class<A> result) {
+        return LinkCall.of("monitoring", request, Codec.json(result))
+                .from(LinkServices::nodesAndOperators)
+                .mayRepeat()
+                .within(Duration.ofSeconds(5));
+    }
+
+    private static RequestCodec<Void> plain(String action) {
+        return RequestCodec.fields(_ -> Map.of(DO, action), head -> {
+            if (!head.field(DO).equals(action)) {
+                throw new IOException("unknown request '" + head.field(DO) + "'");
+            }
+            return null;
+        });
     }
 
     public Monitoring monitor() {
         return monitor;
     }
 
-    public void register(LinkServices services) {
-        services.registerVital(KIND, LinkServices::nodesAndOperators, this);
-        services.registerVital(Reading.KIND, LinkServices::nodes, Reading.service(readings::own));
-        monitor.services().forEach((kind, service) -> services.register(kind, LinkServices::nodes, service));
-    }
-
-    /// For as long as the process lives.
-    public void start() {
-        Duration pause = Duration.ofMillis(Long.getLong("posthouse.monitoring.millis", Monitor.PAUSE.toMillis()));
-        Repeating.start("monitoring", pause, monitor::round);
-        Repeating.start("monitoring-files", pause, monitor::save);
-    }
-
     @Override
-    public String name() {
-        return name;
+    public List<Offer> calls() {
+        List<Offer> offers = new ArrayList<>(monitor.calls());
+        offers.add(Reading.CALL.answeredBy((_, _) -> readings.own()).vital());
+        offers.add(ACTIVITY.answeredBy((_, _) -> Reports.JSON.valueToTree(readings.activity()))
+                .or(
+                        head -> "alerts".equals(head.get(DO)),
+                        ALERTS.answeredBy((_, _) -> new Listed(
+                                AlertChannels.RECEIVERS.all(node.image()).toList(), monitor.alerts())))
+                .or(head -> "test".equals(head.get(DO)), TEST.answeredBy((_, receiver) -> sendTest(receiver)))
+                .vital());
+        return offers;
+    }
+
+    /// Starts the rounds. They send alerts, so only a node that is a process of its own makes them.
+    public void startRounds() {
+        Duration pause = Duration.ofMillis(Long.getLong("posthouse.monitoring.millis", Monitor.PAUSE.toMillis()));
+        new Tick("monitoring", pause, monitor::round).start(node.background(), node::stopped);
+        new Tick("monitoring-files", pause, monitor::save).start(node.background(), node::stopped);
     }
 
     @Override
     public synchronized JsonNode status() {
-        if (status == null || System.nanoTime() - gathered > FRESH.toNanos()) {
+        if (status == null || node.background().nanos() - gathered > FRESH.toNanos()) {
             ObjectNode fresh = membership();
-            fresh.set(CertificateReport.KIND, Reports.JSON.valueToTree(certificates.report()));
+            fresh.set(CertificateReport.FIELD, Reports.JSON.valueToTree(certificates.report()));
             fresh.set(Activity.FIELD, Reports.JSON.valueToTree(readings.activity()));
             status = Troubles.addTo(fresh);
-            gathered = System.nanoTime();
+            gathered = node.background().nanos();
         }
         return status;
     }
@@ -100,15 +134,10 @@ public final class NodeMonitoring implements Monitor.Node, LinkService {
     @Override
     public ObjectNode membership() {
         try {
-            return (ObjectNode) Reports.JSON.readTree(agent.status().json());
+            return (ObjectNode) Reports.JSON.readTree(cluster.get().json());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    @Override
-    public List<Link> peers() {
-        return agent.links().standing();
     }
 
     @Override
@@ -116,23 +145,9 @@ public final class NodeMonitoring implements Monitor.Node, LinkService {
         return channels.all();
     }
 
-    @Override
-    public byte[] call(Link from, Opening head, byte[] request) throws IOException {
-        return Reports.JSON.writeValueAsBytes(
-                switch (head.field("do")) {
-                    case "activity" -> readings.activity();
-                    case "alerts" ->
-                        new Listed(AlertChannels.RECEIVERS.all(agent.image()).toList(), monitor.alerts());
-                    case "test" -> sendTest(head.field("receiver"));
-                    default -> throw new IOException("unknown request '" + head.field("do") + "'");
-                });
-    }
-
-    private List<Tested> sendTest(String receiver) throws IOException {
+    private Tested[] sendTest(String receiver) throws IOException {
         Notice notice = Notice.test(
-                agent.linearizableImage(DEADLINE).name(),
-                name,
-                TrustedClock.system().millis());
+                node.newestImage(DEADLINE).name(), node.name(), node.clock().millis());
         return channels().stream()
                 .filter(channel ->
                         receiver.isEmpty() || channel.receiver().name().equals(receiver))
@@ -142,6 +157,6 @@ public final class NodeMonitoring implements Monitor.Node, LinkService {
                                 channel.receiver().name(),
                                 channel.to(),
                                 channel.attempt(notice).orElse(""))))
-                .toList();
+                .toArray(Tested[]::new);
     }
 }

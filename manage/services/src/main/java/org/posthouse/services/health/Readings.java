@@ -10,13 +10,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
-import org.posthouse.agent.NodeAgent;
 import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.Certificates;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Outsider;
 import org.posthouse.delivery.Trace;
-import org.posthouse.feature.FrontEndExit;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkServices;
 import org.posthouse.login.AccessLog;
@@ -43,8 +42,7 @@ public final class Readings {
     private static final Duration SETTLING = Duration.ofSeconds(30);
 
     private final long started = TrustedClock.system().millis();
-    private final String node;
-    private final NodeAgent agent;
+    private final LocalNode node;
     private final Quarantines quarantines;
     private final LongSupplier sessions;
     private final Function<String, List<String>> failingFeeds;
@@ -54,30 +52,26 @@ public final class Readings {
     private final Set<String> heardFrontEnds = ConcurrentHashMap.newKeySet();
 
     public Readings(
-            String node,
-            NodeAgent agent,
+            LocalNode node,
             Quarantines quarantines,
             LongSupplier sessions,
             Function<String, List<String>> failingFeeds,
             IncomingChecks incoming) {
         this.node = node;
-        this.agent = agent;
         this.quarantines = quarantines;
         this.sessions = sessions;
         this.failingFeeds = failingFeeds;
         this.blockLists = new BlockListHealth(incoming);
-        this.failovers = new Failovers(node, started);
-        agent.onImage(failovers);
+        this.failovers = new Failovers(node.name(), started);
+        node.onImage(failovers);
     }
 
     /// Has a front end answer with its reading.
     public static void offer(String frontEnd, LinkServices services, IncomingChecks incoming) {
         BlockListHealth blockLists = new BlockListHealth(incoming);
         long started = TrustedClock.system().millis();
-        services.registerVital(
-                Reading.KIND,
-                LinkServices::nodes,
-                Reading.service(() -> new Reading(
+        Reading.CALL
+                .answeredBy((_, _) -> new Reading(
                         frontEnd,
                         started,
                         Trace.COUNTS.read(),
@@ -86,16 +80,18 @@ public final class Readings {
                         0,
                         List.of(),
                         blockLists.faults(),
-                        TrustedClock.system().aheadMillis())));
+                        TrustedClock.system().aheadMillis()))
+                .vital()
+                .register(services);
     }
 
     Reading own() {
-        ClusterImage image = agent.image();
+        ClusterImage image = node.image();
         noteFrontEnds();
         List<Reading.Server> servers = new ArrayList<>();
         for (String group : image.virtualServers().keySet()) {
             try {
-                agent.ownedStore(group)
+                node.store(group)
                         .ifPresent(store -> servers.add(new Reading.Server(
                                 image.names().getOrDefault(group, group),
                                 queues.computeIfAbsent(group, _ -> new QueueSurvey())
@@ -107,7 +103,7 @@ public final class Readings {
             }
         }
         return new Reading(
-                node,
+                node.name(),
                 started,
                 Trace.COUNTS.read(),
                 AccessLog.LOGINS.read(),
@@ -127,22 +123,20 @@ public final class Readings {
 
     /// The agent forgets a silent one after ten minutes.
     private void noteFrontEnds() {
-        agent.exits().forEach(exit -> heardFrontEnds.add(Outsider.FRONT_END + exit.name()));
+        node.frontEnds().forEach(link -> heardFrontEnds.add(link.peer()));
     }
 
     Activity activity() {
-        List<Link> others = Stream.concat(
-                        agent.links().standing().stream(),
-                        agent.exits().stream().map(FrontEndExit::link))
-                .toList();
+        List<Link> others =
+                Stream.concat(node.peers().stream(), node.frontEnds().stream()).toList();
         List<Reading> all = new ArrayList<>(Reading.gather(others, DEADLINE));
         all.add(own());
         all.sort(Comparator.comparing(Reading::process));
-        return new Activity(all, expectedFrontEnds(), BackupStatus.of(agent.image()));
+        return new Activity(all, expectedFrontEnds(), BackupStatus.of(node.image()));
     }
 
     private List<String> expectedFrontEnds() {
-        Certificates admitted = agent.image().certificates();
+        Certificates admitted = node.image().certificates();
         long settled = TrustedClock.system().millis() - SETTLING.toMillis();
         return Stream.concat(
                         heardFrontEnds.stream(),

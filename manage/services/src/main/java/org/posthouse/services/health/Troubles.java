@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.posthouse.certificates.CertificateReport;
 import org.posthouse.cluster.Disk;
 import org.posthouse.cluster.directory.Providers;
 import org.posthouse.cluster.flow.EngineHealth;
@@ -17,7 +18,6 @@ import org.posthouse.monitoring.Activity;
 import org.posthouse.monitoring.Monitor;
 import org.posthouse.monitoring.Trouble;
 import org.posthouse.replication.health.DeniedFile;
-import org.posthouse.services.CertificateReport;
 import org.posthouse.services.text.Reports;
 import org.posthouse.wire.TrustedClock;
 

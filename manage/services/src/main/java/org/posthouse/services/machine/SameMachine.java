@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,13 +13,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.posthouse.jobs.Background;
+import org.posthouse.jobs.Tick;
 import org.posthouse.link.Link;
-import org.posthouse.link.LinkService;
-import org.posthouse.link.Opening;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.call.Codec;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.Offer;
+import org.posthouse.link.call.RequestCodec;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,15 +31,16 @@ import org.slf4j.LoggerFactory;
 /// be kept through. Found out by addresses before it starts, and afterwards by what nodes say of the boot that they run
 /// in, which containers on one machine share.
 public final class SameMachine {
-    /// Kind of the call with which a front end asks a node for the id of its machine's boot.
-    public static final String KIND = "machine";
+    /// Asks a node for the id of its machine's boot.
+    static final LinkCall<Void, String> CALL = LinkCall.of("machine", RequestCodec.NONE, Codec.TEXT)
+            .from(LinkServices::nodesAndFrontEnds)
+            .within(Duration.ofSeconds(5));
 
     /// Linux has another one after each boot.
     private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
 
     private static final Logger LOG = LoggerFactory.getLogger(SameMachine.class);
-    private static final Duration ANSWER_WITHIN = Duration.ofSeconds(5);
-    private static final long LOOK_MILLIS = 1_000;
+    private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
 
     private SameMachine() {}
 
@@ -51,15 +54,10 @@ public final class SameMachine {
         }
     }
 
-    /// What a node answers with.
-    public static LinkService service() {
+    /// Returns a node's end of the call.
+    public static Offer offer() {
         String boot = boot();
-        return new LinkService() {
-            @Override
-            public byte[] call(Link from, Opening head, byte[] request) {
-                return boot.getBytes(StandardCharsets.UTF_8);
-            }
-        };
+        return CALL.answeredBy((_, _) -> boot);
     }
 
     /// Why a front end must not run here, if one of this machine's addresses is that of a node.
@@ -91,28 +89,21 @@ public final class SameMachine {
         if (boot.isEmpty()) {
             return;
         }
-        Thread.ofVirtual().name("same-machine").start(() -> {
-            Set<String> asked = new HashSet<>();
-            try {
-                while (true) {
-                    for (Link node : nodes.get()) {
-                        if (!asked.contains(node.peer()) && ask(node, boot, refuse)) {
-                            asked.add(node.peer());
-                        }
-                    }
-                    TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+        Set<String> asked = new HashSet<>();
+        Tick tick = new Tick("same-machine", LOOK_EVERY, () -> {
+            for (Link node : nodes.get()) {
+                if (!asked.contains(node.peer()) && ask(node, boot, refuse)) {
+                    asked.add(node.peer());
                 }
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt(); // nobody interrupts this thread but the end of the process
             }
         });
+        tick.start(Background.system(), () -> false);
     }
 
     /// @return whether it has answered
     private static boolean ask(Link node, String boot, Consumer<String> refuse) {
         try {
-            byte[] answer = node.call(new Opening(KIND, new TreeMap<>()), new byte[0], ANSWER_WITHIN);
-            if (new String(answer, StandardCharsets.UTF_8).equals(boot)) {
+            if (CALL.ask(node, null).equals(boot)) {
                 String name = node.peer().substring(node.peer().indexOf(':') + 1);
                 refuse.accept(refusal(name, "it says that it is in the same boot, " + boot));
             }

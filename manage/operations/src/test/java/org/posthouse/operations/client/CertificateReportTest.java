@@ -1,4 +1,4 @@
-package org.posthouse.services;
+package org.posthouse.operations.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.posthouse.certificates.AuthorityStatus;
+import org.posthouse.certificates.CertificateReport;
 import org.posthouse.certificates.ShownCertificate;
 import org.posthouse.cluster.Acme;
 import org.posthouse.monitoring.StatusMetrics;
@@ -66,7 +68,7 @@ class CertificateReportTest {
         JsonNode status = Reports.JSON.valueToTree(Map.of("certificates", none.trusting(List.of(authority))));
         assertThat(status.at("/certificates/authorities/0/ends").asLong()).isEqualTo(400 * day);
         CertificateReport report = CertificateReport.in(status);
-        assertThat(report.text(0)).contains("Cluster CA: until 1971-02-05 00:00 UTC, ab12");
+        assertThat(CertificateText.of(report, 0)).contains("Cluster CA: until 1971-02-05 00:00 UTC, ab12");
         assertThat(report.troubles(0)).isEmpty();
         assertThat(report.troubles(40 * day)).extracting(Trouble::severity).containsExactly(Trouble.Severity.WARNING);
         assertThat(report.troubles(380 * day)).extracting(Trouble::severity).containsExactly(Trouble.Severity.CRITICAL);

@@ -1,4 +1,4 @@
-package org.posthouse.services;
+package org.posthouse.certificates;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -7,7 +7,6 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,15 +15,11 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
-import org.posthouse.certificates.KeyChoice;
-import org.posthouse.certificates.ShownCertificate;
 import org.posthouse.cluster.Acme;
 import org.posthouse.monitoring.Trouble;
-import org.posthouse.services.text.Reports;
-import org.posthouse.services.text.TextTable;
 import org.posthouse.support.MailCheck;
 import org.posthouse.support.Rule;
+import org.posthouse.wire.JsonMappers;
 
 /// What mail clients are shown, and how ACME stands: `certificates` in `status --json`. Times are milliseconds since
 /// 1970.
@@ -35,7 +30,7 @@ public record CertificateReport(
         List<ShownCertificate> ports,
         Optional<AcmeStatus> acme,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<AuthorityStatus> authorities) {
-    public static final String KIND = "certificates";
+    public static final String FIELD = "certificates";
     static final CertificateReport NONE = new CertificateReport(List.of(), Optional.empty(), List.of());
 
     private static final long DELIVERY_MILLIS = 60_000;
@@ -45,9 +40,9 @@ public record CertificateReport(
         authorities = authorities == null ? List.of() : authorities; // from a node of an earlier release
     }
 
-    /// @param names that are requested
+    /// @param names the names that are requested
     /// @param nextTlsa the record of the key that comes next
-    record AcmeStatus(
+    public record AcmeStatus(
             String server,
             List<String> names,
             String challenge,
@@ -56,7 +51,7 @@ public record CertificateReport(
             Optional<String> nextTlsa,
             List<Failure> failures) {}
 
-    record Current(List<String> names, String serial, long issued, long ends, long renewAt, String tlsa) {}
+    public record Current(List<String> names, String serial, long issued, long ends, long renewAt, String tlsa) {}
 
     /// @param name `""` if it concerns all
     public record Failure(String name, String reason, int count, long nextTry) {
@@ -99,14 +94,16 @@ public record CertificateReport(
     }
 
     public static CertificateReport in(JsonNode status) {
-        return status.hasNonNull(KIND) ? Reports.JSON.convertValue(status.get(KIND), CertificateReport.class) : NONE;
+        return status.hasNonNull(FIELD)
+                ? JsonMappers.DATA.convertValue(status.get(FIELD), CertificateReport.class)
+                : NONE;
     }
 
     public List<Failure> failures() {
         return acme.map(AcmeStatus::failures).orElse(List.of());
     }
 
-    Optional<Current> current() {
+    public Optional<Current> current() {
         return acme.flatMap(AcmeStatus::certificate);
     }
 
@@ -123,7 +120,7 @@ public record CertificateReport(
         if (now < port.begins()) {
             return Optional.of("is not valid before " + time(port.begins()));
         }
-        // A sixth of its life: half of the time for its renewal has passed.
+        // With a sixth of its life left, half of the time for its renewal has passed.
         if (port.ends() - now < Math.min(WARNING_MILLIS_MAX, (port.ends() - port.begins()) / 6)) {
             return Optional.of((port.ends() < now ? "expired " : "expires ") + time(port.ends()));
         }
@@ -132,7 +129,7 @@ public record CertificateReport(
                 : Optional.empty();
     }
 
-    /// For `status`.
+    /// Returns the troubles for `status`.
     public List<Trouble> troubles(long now) {
         Map<String, Set<String>> owners = new TreeMap<>();
         ports.forEach(port -> fault(port, now).ifPresent(fault -> owners.computeIfAbsent(fault, _ -> new TreeSet<>())
@@ -162,8 +159,8 @@ public record CertificateReport(
         return all;
     }
 
-    /// For `validate`.
-    List<MailCheck> checks(long now) {
+    /// Returns the findings for `validate`.
+    public List<MailCheck> checks(long now) {
         List<MailCheck> all = new ArrayList<>();
         for (ShownCertificate port : ports) {
             Optional<String> fault = fault(port, now);
@@ -180,57 +177,7 @@ public record CertificateReport(
         return all;
     }
 
-    /// One row for the ports of one owner that show the same.
-    public String table() {
-        Map<List<String>, List<ShownCertificate>> rows = ports.stream()
-                .collect(Collectors.groupingBy(
-                        port -> List.of(port.owner(), port.serial(), port.error()),
-                        LinkedHashMap::new,
-                        Collectors.toList()));
-        TextTable table = new TextTable("TLS AT", "PORTS", "CERTIFICATE", "FROM", "EXPIRES");
-        for (List<ShownCertificate> row : rows.values()) {
-            ShownCertificate first = row.getFirst();
-            boolean all = row.size()
-                    == ports.stream()
-                            .filter(port -> port.owner().equals(first.owner()))
-                            .count();
-            String numbers = all
-                    ? "all " + row.size()
-                    : row.stream().map(port -> Integer.toString(port.port())).collect(Collectors.joining(","));
-            if (first.error().isEmpty()) {
-                table.row(
-                        first.owner(),
-                        numbers,
-                        first.name(),
-                        current().isEmpty() ? "file" : lags(first) ? "other" : "ACME",
-                        time(first.ends()));
-            } else {
-                table.row(first.owner(), numbers, "no handshake", "-", "-");
-            }
-        }
-        return table.toString();
-    }
-
-    /// For `certificate show`.
-    public String text(long now) {
-        List<String> lines = new ArrayList<>();
-        lines.add(acme.map(on -> "Requested: " + String.join(", ", on.names()) + " by " + on.challenge() + " from "
-                        + on.server() + (on.ordering() ? "; an order is under way" : ""))
-                .orElse("ACME is off; 'posthouse certificate request' turns it on."));
-        current().ifPresent(issued -> {
-            lines.add("Issued:    " + String.join(", ", issued.names()) + " until " + time(issued.ends()));
-            lines.add("Renewal:   " + time(issued.renewAt()));
-            lines.add("Key:       TLSA " + issued.tlsa());
-        });
-        acme.flatMap(AcmeStatus::nextTlsa).ifPresent(next -> lines.add("Next key:  TLSA " + next));
-        failures()
-                .forEach(failure ->
-                        lines.add(failure.text() + "\n  Next try: " + time(Math.max(now, failure.nextTry()))));
-        authorities.forEach(each -> lines.add("Cluster CA: until " + time(each.ends()) + ", " + each.fingerprint()));
-        return String.join("\n", lines) + (ports.isEmpty() ? "" : "\n\n" + table());
-    }
-
-    static String time(long millis) {
+    public static String time(long millis) {
         return DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT)
                 .format(Instant.ofEpochMilli(millis).atOffset(ZoneOffset.UTC));
     }

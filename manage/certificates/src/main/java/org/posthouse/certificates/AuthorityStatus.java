@@ -1,4 +1,4 @@
-package org.posthouse.services;
+package org.posthouse.certificates;
 
 import java.security.cert.X509Certificate;
 import java.time.Duration;
