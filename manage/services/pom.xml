@@ -23,7 +23,6 @@
     <dependency><groupId>org.posthouse</groupId><artifactId>sharing</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>compliance</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>nntp</artifactId></dependency>
-    <dependency><groupId>org.posthouse</groupId><artifactId>scan</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>directory</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>mailstore</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>replication</artifactId></dependency>
