@@ -90,7 +90,6 @@ import org.posthouse.resources.GenericService;
 import org.posthouse.resources.IpAddress;
 import org.posthouse.resources.SystemAttendant;
 import org.posthouse.scheduling.IncomingInvitations;
-import org.posthouse.services.AgentCluster;
 import org.posthouse.services.ServingNode;
 import org.posthouse.services.UpgradeService;
 import org.posthouse.services.checks.ProbeCall;
@@ -143,7 +142,6 @@ public final class NodeProcess {
 
     private final DeliverySteps steps;
     private final TraceService trace;
-    private final AgentCluster cluster = new AgentCluster(agent);
 
     private final LinkServices services = new LinkServices();
     private final AgentNode node;
@@ -421,7 +419,7 @@ public final class NodeProcess {
     }
 
     private ClusterImage image() {
-        return cluster.image();
+        return node.image();
     }
 
     private Ways ways() {

@@ -6,4 +6,6 @@
 /// never the account's key: with that one could get certificates after an eviction.
 ///
 /// On disk: `tls/acme.pem` of each front end and node, key and chain in one file.
+///
+/// Read first: [NodeCertificates].
 package org.posthouse.certificates;
