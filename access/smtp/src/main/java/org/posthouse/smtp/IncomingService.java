@@ -71,9 +71,8 @@ public final class IncomingService implements Feature {
     public List<Offer> calls() {
         return List.of(
                 POLICY.answeredBy((_, _) -> policy()),
-                PASSED.takenBy(
-                        (_, attempt) -> passes(attempt),
-                        Optional.of(PASSES.answeredBy((_, attempt) -> passes(attempt)))),
+                PASSES.answeredBy((_, attempt) -> passes(attempt))
+                        .besides(PASSED.takenBy((_, attempt) -> passes(attempt))),
                 DmarcRow.NOTICE.takenBy((_, row) -> tally.accept(row)));
     }
 

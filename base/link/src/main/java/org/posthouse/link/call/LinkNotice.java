@@ -2,7 +2,6 @@ package org.posthouse.link.call;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -31,19 +30,7 @@ public record LinkNotice<M>(String name, RequestCodec<M> codec, Predicate<String
 
     /// @param handler runs on the link's reading thread, and must return at once
     public Offer takenBy(BiConsumer<Link, M> handler) {
-        return takenBy(handler, Optional.empty());
-    }
-
-    /// Takes the notice, and answers a released call that has the same name and senders.
-    public Offer takenBy(BiConsumer<Link, M> handler, Optional<CallOffer<M, ?>> call) {
         return Offer.streams(name, senders, new LinkService() {
-            @Override
-            public byte[] call(Link from, Opening head, byte[] request) throws IOException {
-                return call.isPresent()
-                        ? call.get().call(from, head, request)
-                        : LinkService.super.call(from, head, request);
-            }
-
             @Override
             public void notice(Link from, Opening head, byte[] message) {
                 try {

@@ -62,8 +62,8 @@ class ReleasedOperatorCallsTest {
                 .containsExactly("pop3");
         assertThat(node.call(new Opening("sessions", new TreeMap<>(Map.of("user", ""))), new byte[0], Duration.ZERO))
                 .asString(UTF_8)
-                .isEqualTo(
-                        "[{\"user\":\"a\",\"client\":\"c\",\"frontEnd\":\"\",\"node\":\"n1\",\"since\":\"1970-01-01T00:00:00Z\"}]");
+                .isEqualTo("[{\"user\":\"a\",\"client\":\"c\",\"frontEnd\":\"\",\"node\":\"n1\","
+                        + "\"since\":\"1970-01-01T00:00:00Z\"}]");
     }
 
     private record Loop(LinkServices services) implements Link {
