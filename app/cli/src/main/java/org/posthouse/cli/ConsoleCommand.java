@@ -1,6 +1,5 @@
 package org.posthouse.cli;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +10,7 @@ import org.posthouse.agent.StatusReport;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.services.machine.Installation;
 import org.posthouse.services.machine.Machine;
+import org.posthouse.wire.JsonMappers;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -41,7 +41,7 @@ final class ConsoleCommand extends LocalCommand implements Callable<Integer> {
             String base = at.isPresent() ? at.get().replaceAll("/+$", "") : frontEnd(installation, control);
             String secret = control.calls().call(NodeAccess.SIGN_IN_LINK, null);
             String link = (base.contains("://") ? "" : "https://") + base + "/sign-in/link?key=" + secret;
-            return say(json.wanted() ? new ObjectMapper().writeValueAsString(Map.of("link", link)) : link);
+            return say(json.wanted() ? JsonMappers.DATA.writeValueAsString(Map.of("link", link)) : link);
         }
     }
 

@@ -20,7 +20,7 @@ import org.posthouse.services.machine.DetachedProcesses;
 import org.posthouse.services.machine.Installation;
 import org.posthouse.services.machine.Machine;
 import org.posthouse.services.machine.MachineService;
-import org.posthouse.services.text.Reports;
+import org.posthouse.wire.JsonMappers;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -79,7 +79,7 @@ final class UpgradeCommand extends LocalCommand implements Callable<Integer> {
             throw wrong("give one of --check, --rolling, --here, --front-end, --finish");
         }
         if (describe) {
-            say(Reports.JSON.writeValueAsString(Build.own()));
+            say(JsonMappers.INDENTED.writeValueAsString(Build.own()));
             return 0;
         }
         Installation installation = here || frontEnd ? dir.machine() : dir.open();

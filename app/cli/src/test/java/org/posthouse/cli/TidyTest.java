@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
@@ -52,6 +53,23 @@ class TidyTest {
     /// Banned in the tests.
     private static final Map<Pattern, String> BANNED_IN_TESTS =
             new TreeMap<>((a, b) -> a.pattern().compareTo(b.pattern()));
+
+    /// Banned in the product, but for the files that are named.
+    private record Reserved(Pattern pattern, String instead, Set<String> files) {}
+
+    private static final List<Reserved> RESERVED = List.of(
+            new Reserved(Pattern.compile("ATOMIC_MOVE"), "use AtomicFiles", Set.of("AtomicFiles.java")),
+            new Reserved(
+                    Pattern.compile(
+                            "new (Object|Json)Mapper\\(|JsonMapper\\.builder\\(|JsonMappers\\.\\w+\\.(copy|rebuild)\\("),
+                    "use one of JsonMappers",
+                    Set.of(
+                            "JsonMappers.java",
+                            "Json.java", // knows the names of the cluster's commands and events
+                            "JsonBody.java", // limits what HTTP clients send
+                            "Request.java", // limits a JMAP request, and demands I-JSON
+                            "ExtensionLines.java", // writes ASCII for vCard, and limits nesting
+                            "Journal.java"))); // is strict, and leaves out `is...()` methods
 
     static {
         BANNED.put(Pattern.compile("\\b(TO" + "DO|FIX" + "ME|XX" + "X)\\b"), "do it, or file an issue");
@@ -103,6 +121,20 @@ class TidyTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "src/main/Own.java, new ObjectMapper(), 1",
+        "src/main/Own.java, JsonMapper.builder(), 1",
+        "src/main/Own.java, ATOMIC_MOVE, 1",
+        "src/main/JsonMappers.java, JsonMapper.builder(), 0",
+        "src/test/OwnTest.java, new ObjectMapper(), 0"
+    })
+    void aMapperOrARenameOfItsOwnIsFound(String name, String code, int found, @TempDir Path folder) throws IOException {
+        Path source = folder.resolve(name);
+        Files.createDirectories(source.getParent());
+        assertThat(findings(Files.writeString(source, code))).hasSize(found);
+    }
+
+    @ParameterizedTest
     @CsvSource({"default, 1", "case Event other, 1", "case Event.Family _, 1", "case Event.NodeDown _, 0"})
     void aSwitchThatTakesNewEventsUnaskedIsFound(String last, int found, @TempDir Path folder) throws IOException {
         String cases = "switch (e) { case Event.NodeUp _ -> f(); " + last + " -> f(); }";
@@ -123,6 +155,10 @@ class TidyTest {
             findings.add(where + ": " + lines.size() + " lines in the file; " + FILE_LINES_MAX + " at most");
         }
         boolean test = where.contains("src/test");
+        Map<Pattern, String> reserved = RESERVED.stream()
+                .filter(each -> where.contains("src/main") && !where.startsWith("testing/"))
+                .filter(each -> !each.files().contains(source.getFileName().toString()))
+                .collect(Collectors.toMap(Reserved::pattern, Reserved::instead));
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i);
             if (line.length() > LINE_CHARS_MAX) {
@@ -130,6 +166,7 @@ class TidyTest {
                         where + ":" + (i + 1) + ": " + line.length() + " characters; " + LINE_CHARS_MAX + " at most");
             }
             addBanned(BANNED, line, where + ":" + (i + 1), findings);
+            addBanned(reserved, line, where + ":" + (i + 1), findings);
             if (test) {
                 addBanned(BANNED_IN_TESTS, line, where + ":" + (i + 1), findings);
             }

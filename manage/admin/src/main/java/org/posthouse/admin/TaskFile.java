@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.posthouse.admin.Task.State;
 import org.posthouse.http.Problem;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.Pem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,7 +28,7 @@ final class TaskFile {
 
     List<Task> read() {
         try {
-            return Files.exists(file) ? List.of(Tasks.JSON.readValue(file.toFile(), Task[].class)) : List.of();
+            return Files.exists(file) ? List.of(JsonMappers.DATA.readValue(file.toFile(), Task[].class)) : List.of();
         } catch (IOException e) {
             LOG.warn("Failed to read {}, ignoring it: {}", file, e.toString());
             return List.of();
@@ -40,7 +41,10 @@ final class TaskFile {
         try {
             Pem.write(
                     file,
-                    Tasks.JSON.writer().with(JsonWriteFeature.ESCAPE_NON_ASCII).writeValueAsString(stored));
+                    JsonMappers.DATA
+                            .writer()
+                            .with(JsonWriteFeature.ESCAPE_NON_ASCII)
+                            .writeValueAsString(stored));
         } catch (IOException e) {
             LOG.warn("Failed to write {}: {}", file, e.toString());
         }
@@ -53,7 +57,7 @@ final class TaskFile {
 
     private static Task stored(Task task) {
         JsonNode result = task.state() == State.SUCCEEDED
-                ? Tasks.JSON.createObjectNode().put("omitted", LOST)
+                ? JsonMappers.DATA.createObjectNode().put("omitted", LOST)
                 : new Problem(task.result().path("status").asInt(503), LOST).json();
         return task.with(task.state() == State.RUNNING ? State.INTERRUPTED : task.state(), List.of(), result);
     }

@@ -1,8 +1,6 @@
 package org.posthouse.admin;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -63,7 +61,6 @@ public final class Tasks {
     private static final int LINE_CHARACTERS_MAX = 500;
     private static final String ALL = "";
     private static final Logger LOG = LoggerFactory.getLogger(Tasks.class);
-    static final ObjectMapper JSON = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     private final String node;
     private final Supplier<List<Link>> others;
@@ -241,10 +238,10 @@ public final class Tasks {
     private static JsonNode within(int bytesMax, JsonNode value) {
         return bytes(value).length <= bytesMax
                 ? value
-                : JSON.createObjectNode().put("omitted", "more than " + bytesMax + " bytes");
+                : JsonMappers.DATA.createObjectNode().put("omitted", "more than " + bytesMax + " bytes");
     }
 
     private static byte[] bytes(Object value) {
-        return JSON.valueToTree(value).toString().getBytes(StandardCharsets.UTF_8);
+        return JsonMappers.DATA.valueToTree(value).toString().getBytes(StandardCharsets.UTF_8);
     }
 }

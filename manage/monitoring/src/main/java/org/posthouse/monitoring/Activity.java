@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.wire.JsonMappers;
 
 /// What monitoring adds to a status, as its field `activity`.
 ///
@@ -22,7 +23,7 @@ public record Activity(List<Reading> processes, List<String> frontEnds, BackupSt
     /// Empty for the status of an earlier release.
     public static Activity in(JsonNode status) {
         return status.hasNonNull(FIELD)
-                ? MonitoringJson.MAPPER.convertValue(status.get(FIELD), Activity.class)
+                ? JsonMappers.DATA.convertValue(status.get(FIELD), Activity.class)
                 : new Activity(List.of(), List.of(), BackupStatus.of(ClusterImage.EMPTY));
     }
 

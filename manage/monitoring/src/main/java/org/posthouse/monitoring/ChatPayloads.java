@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import org.posthouse.wire.JsonMappers;
 
 /// Notices for Microsoft Teams and Google Chat. A message that is too large would be rejected at every retry, so the
 /// least urgent alerts are only counted if not all fit.
@@ -40,7 +41,7 @@ final class ChatPayloads {
     }
 
     private static ObjectNode card(Notice notice, int shown) {
-        ObjectNode message = MonitoringJson.MAPPER.createObjectNode().put("type", "message");
+        ObjectNode message = JsonMappers.DATA.createObjectNode().put("type", "message");
         ObjectNode card = message.putArray("attachments")
                 .addObject()
                 .put("contentType", "application/vnd.microsoft.card.adaptive")
@@ -87,7 +88,7 @@ final class ChatPayloads {
                                 + "\n\n")
                         .collect(Collectors.joining())
                 + footer(notice, shown);
-        return MonitoringJson.MAPPER
+        return JsonMappers.DATA
                 .createObjectNode()
                 .put("text", text.replace('<', '‹').replace('>', '›'));
     }

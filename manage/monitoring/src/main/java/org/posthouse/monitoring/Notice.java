@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.posthouse.mail.SystemMail;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.LogText;
 
 /// News of alerts, as a mail or the body of a webhook.
@@ -100,7 +101,7 @@ public record Notice(String cluster, String node, List<Alert> alerts) {
 
     /// Chat services show `text`, in which they would take `<...>` for a link or a mention.
     byte[] json() {
-        ObjectNode json = MonitoringJson.MAPPER
+        ObjectNode json = JsonMappers.DATA
                 .createObjectNode()
                 .put("id", id())
                 .put("cluster", cluster)

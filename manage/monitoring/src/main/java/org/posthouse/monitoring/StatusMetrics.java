@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Collections;
 import java.util.List;
 import org.posthouse.cluster.flow.EngineHealth;
+import org.posthouse.wire.JsonMappers;
 
 /// Turns a status into metrics. What is not known, because a process does not answer, is left out.
 public final class StatusMetrics {
@@ -148,8 +149,7 @@ public final class StatusMetrics {
     }
 
     private void engine(JsonNode engine) {
-        EngineHealth.State state =
-                MonitoringJson.MAPPER.convertValue(engine.at("/health/state"), EngineHealth.State.class);
+        EngineHealth.State state = JsonMappers.DATA.convertValue(engine.at("/health/state"), EngineHealth.State.class);
         String[] labels = {text(engine, "virtualServer"), text(engine, "name")};
         out.put(Metric.ENGINE_UP, state.scans(), labels);
         out.put(Metric.ENGINE_OUTDATED, state == EngineHealth.State.OUTDATED, labels);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Locale;
+import org.posthouse.wire.JsonMappers;
 
 /// Something that needs a person, as `status`, the console and alerts tell it.
 ///
@@ -28,7 +29,7 @@ public record Trouble(String id, Severity severity, String what, long since, Str
 
     /// Those that a status lists.
     public static List<Trouble> in(JsonNode status) {
-        return List.of(MonitoringJson.MAPPER.convertValue(status.get("troubles"), Trouble[].class));
+        return List.of(JsonMappers.DATA.convertValue(status.get("troubles"), Trouble[].class));
     }
 
     /// This trouble beside another that users do notice: what it says to reassure is limited to itself.

@@ -16,6 +16,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.posthouse.wire.HttpConnection;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.SocketDeadline;
 
 /// Posts notices as JSON. The URL is a secret, so no error repeats it.
@@ -78,7 +79,7 @@ public record Webhook(URI url, WebhookFormat format, Dialer dialer, SSLContext t
     /// Google's `error.status` or Microsoft's `error.code`. Their messages may quote the URL.
     private static String errorCode(String body) {
         try {
-            JsonNode error = MonitoringJson.MAPPER.readTree(body).path("error");
+            JsonNode error = JsonMappers.DATA.readTree(body).path("error");
             String code = error.path(error.has("status") ? "status" : "code").asText();
             return code.matches("[A-Za-z_]{1,80}") ? " (" + code + ")" : "";
         } catch (JsonProcessingException _) {

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.posthouse.wire.JsonMappers;
 
 class ClockTroubleTest {
     private static Reading reading(String process, Duration ahead) {
@@ -16,7 +17,7 @@ class ClockTroubleTest {
 
     @Test
     void statusNamesEachMachineWhoseClockIsNotTrusted() {
-        Activity none = Activity.in(MonitoringJson.MAPPER.createObjectNode());
+        Activity none = Activity.in(JsonMappers.DATA.createObjectNode());
         List<Reading> processes = List.of(
                 reading("f1", Duration.ofHours(-3)),
                 reading("n1", Duration.ofDays(30)),

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.testkit.Installed;
+import org.posthouse.wire.JsonMappers;
 
 /// What is made of a status, and the files for Prometheus and Grafana.
 final class MetricsTest {
@@ -29,7 +30,7 @@ final class MetricsTest {
 
     static ObjectNode status() {
         try {
-            return (ObjectNode) MonitoringJson.MAPPER.readTree(
+            return (ObjectNode) JsonMappers.DATA.readTree(
                     Path.of("src/test/resources/status.json").toFile());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -72,7 +73,7 @@ final class MetricsTest {
     void promtoolAcceptsMetricsRulesAndQueries() throws Exception {
         promtool("check", "metrics");
         promtool("test", "rules", "src/test/resources/rules-test.yml");
-        var queries = MonitoringJson.MAPPER.readTree(DASHBOARD.toFile()).findValuesAsText("expr").stream()
+        var queries = JsonMappers.DATA.readTree(DASHBOARD.toFile()).findValuesAsText("expr").stream()
                 .map(query -> Map.of("record", "panel", "expr", query.replaceAll("\\$__\\w+", "5m")))
                 .toList();
         Path panels = Files.write(
@@ -117,11 +118,11 @@ final class MetricsTest {
                         "journal-late:vs1",
                         "feed-failing:far",
                         "backup-drill");
-        assertThat(NagiosCheck.of(status.set("troubles", MonitoringJson.MAPPER.valueToTree(troubles)))
+        assertThat(NagiosCheck.of(status.set("troubles", JsonMappers.DATA.valueToTree(troubles)))
                         .exitStatus())
                 .isEqualTo(1);
         troubles.add(new Trouble("x", Trouble.Severity.CRITICAL, "a|b\n", 0, "", ""));
-        NagiosCheck worst = NagiosCheck.of(status.set("troubles", MonitoringJson.MAPPER.valueToTree(troubles)));
+        NagiosCheck worst = NagiosCheck.of(status.set("troubles", JsonMappers.DATA.valueToTree(troubles)));
         assertThat(worst.exitStatus()).isEqualTo(2);
         assertThat(worst.text()).startsWith("POSTHOUSE CRITICAL - a/b\\x{a} (and 6 more) | troubles=7");
     }

@@ -35,6 +35,7 @@ import org.posthouse.link.LinkStream;
 import org.posthouse.link.Opening;
 import org.posthouse.link.PeerCertificate;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.TrustedClock;
 
 /// Three monitors on simulated time, through the loss of nodes and of the quorum.
@@ -214,7 +215,7 @@ final class MonitorTest {
     }
 
     private void rounds(int count, Trouble... troubles) throws IOException {
-        status.set("troubles", MonitoringJson.MAPPER.valueToTree(troubles));
+        status.set("troubles", JsonMappers.DATA.valueToTree(troubles));
         for (int i = 0; i < count; i++) {
             running.values().forEach(Monitor::round);
             for (Monitor monitor : running.values()) {

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.posthouse.admin.Operation;
 import org.posthouse.admin.Restriction;
-import org.posthouse.services.text.Reports;
+import org.posthouse.wire.JsonMappers;
 
 /// An operation as its request record declares it.
 ///
@@ -126,14 +126,14 @@ public record Declaration(Class<?> type, Op op, List<Argument> arguments) {
         if (!call.json()) {
             return new Finished(status, MissingNode.getInstance());
         }
-        ObjectNode fields = formatted ? Reports.JSON.createObjectNode() : (ObjectNode) tree(result);
+        ObjectNode fields = formatted ? JsonMappers.INDENTED.createObjectNode() : (ObjectNode) tree(result);
         return new Finished(status, fields.put("done", status == 0).put("message", call.said()));
     }
 
     /// By way of bytes, so that the console gets the node types that a client of the API would read.
     private static JsonNode tree(Object result) throws IOException {
         Object value = result instanceof JsonTree<?> tree ? tree.json() : result;
-        return Reports.JSON.readTree(Reports.JSON.writeValueAsBytes(value));
+        return JsonMappers.INDENTED.readTree(JsonMappers.INDENTED.writeValueAsBytes(value));
     }
 
     private static Object create(Class<?> type, Iterator<Object> values) {

@@ -26,6 +26,7 @@ import org.posthouse.cluster.directory.LegalHolds;
 import org.posthouse.cluster.moves.MailMoves;
 import org.posthouse.cluster.recovery.CopyRepair;
 import org.posthouse.cluster.recovery.RecoveredGroups;
+import org.posthouse.wire.JsonMappers;
 
 /// Puts a saved image's configuration into the running cluster.
 record ConfigurationRestore(BackupNode host, ClusterImage saved, ResultDraft report) {
@@ -110,14 +111,14 @@ record ConfigurationRestore(BackupNode host, ClusterImage saved, ResultDraft rep
 
     /// Table by table, users before their forwards and limits.
     void directory(DirectoryImage rows, boolean keepDisplaced) throws IOException {
-        for (var table : BackupJson.MAPPER.valueToTree(rows).properties()) {
+        for (var table : JsonMappers.COMPONENTS.valueToTree(rows).properties()) {
             for (var some : steps(
                     table.getValue().properties(),
                     table.getKey().equals("providers") ? Integer.MAX_VALUE : STEP_BYTES)) {
-                ObjectNode part = BackupJson.MAPPER.valueToTree(DirectoryImage.EMPTY);
+                ObjectNode part = JsonMappers.COMPONENTS.valueToTree(DirectoryImage.EMPTY);
                 some.forEach(row -> part.withObjectProperty(table.getKey()).set(row.getKey(), row.getValue()));
                 host.require(new RestoreCommand.RestoreDirectory(new RestoreEvent.DirectoryRestored(
-                        BackupJson.MAPPER.treeToValue(part, DirectoryImage.class), keepDisplaced)));
+                        JsonMappers.COMPONENTS.treeToValue(part, DirectoryImage.class), keepDisplaced)));
             }
         }
     }
@@ -138,7 +139,7 @@ record ConfigurationRestore(BackupNode host, ClusterImage saved, ResultDraft rep
         List<List<T>> steps = new ArrayList<>();
         long bytes = 0;
         for (T row : rows) {
-            int size = BackupJson.MAPPER.writeValueAsBytes(row).length;
+            int size = JsonMappers.COMPONENTS.writeValueAsBytes(row).length;
             if (steps.isEmpty() || bytes + size > bytesMax || steps.getLast().size() == UpdateRegistry.WRITES_MAX) {
                 steps.add(new ArrayList<>());
                 bytes = 0;

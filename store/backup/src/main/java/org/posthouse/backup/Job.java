@@ -27,6 +27,7 @@ import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.moves.MailMove;
 import org.posthouse.cluster.moves.MailMoves;
 import org.posthouse.mailstore.StoreSnapshot;
+import org.posthouse.wire.JsonMappers;
 
 /// One request while it is carried out, with its temporary files and snapshots. Each method returns a summary.
 final class Job implements Closeable {
@@ -72,7 +73,7 @@ final class Job implements Closeable {
             return request.target().get();
         }
         Registry.Entry entry = Field.STORAGE.entry(image).orElseThrow(() -> new IOException("backups are not set up"));
-        return BackupJson.MAPPER
+        return JsonMappers.COMPONENTS
                 .readValue(entry.value(), Target.class)
                 .withSecret(entry.secret().isEmpty() ? "" : host.open(entry.secret()));
     }
@@ -157,7 +158,7 @@ final class Job implements Closeable {
             writes.add(Field.FINGERPRINT.set(key.fingerprint()).withSecret(host.seal(key.secret())));
             writes.add(Field.TARGET.set(target.location()));
             writes.add(Field.STORAGE
-                    .set(BackupJson.MAPPER.writeValueAsString(target.withSecret("")))
+                    .set(JsonMappers.COMPONENTS.writeValueAsString(target.withSecret("")))
                     .withSecret(target.bucket() ? host.seal(target.secretKey()) : ""));
             Repository repository = adopted(setup.takeOver(), setup.format());
             Repository.Catalog catalog = repository.catalog();
@@ -353,7 +354,7 @@ final class Job implements Closeable {
         boolean sample = !full && regular() && total > budget;
         DrillRotation from = Field.DRILL_ROTATION.entry(image).isEmpty()
                 ? DrillRotation.START
-                : BackupJson.MAPPER.readValue(Field.DRILL_ROTATION.text(image), DrillRotation.class);
+                : JsonMappers.COMPONENTS.readValue(Field.DRILL_ROTATION.text(image), DrillRotation.class);
         DrillRotation next = new Drill(job.repository(), job.reader(), sample ? budget : Long.MAX_VALUE, report)
                 .run(point, sample ? from : from.rewound(), image, snapshots);
         Repository.Catalog catalog = job.repository().catalog();
@@ -372,7 +373,8 @@ final class Job implements Closeable {
         });
         if (regular()) { // A sample that failed is repeated.
             DrillRotation saved = (report.problems().isEmpty() ? next : from).afterCheck(total);
-            host.require(UpdateRegistry.of("", Field.DRILL_ROTATION.set(BackupJson.MAPPER.writeValueAsString(saved))));
+            host.require(
+                    UpdateRegistry.of("", Field.DRILL_ROTATION.set(JsonMappers.COMPONENTS.writeValueAsString(saved))));
         }
         if (sample) {
             report.notes.add("This was a sample of " + BackupResult.size(total) + "; --full restores everything.");

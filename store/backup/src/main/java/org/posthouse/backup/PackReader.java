@@ -15,6 +15,7 @@ import org.apache.commons.io.function.IOBiConsumer;
 import org.posthouse.mailstore.Limits;
 import org.posthouse.mailstore.StoreRuntime;
 import org.posthouse.mailstore.segments.BodyFrame;
+import org.posthouse.wire.JsonMappers;
 
 /// Reads files from packs, each checked before it is handed out. For one thread.
 final class PackReader implements Closeable {
@@ -86,7 +87,7 @@ final class PackReader implements Closeable {
 
     <T> T read(Point.Ref ref, Class<T> type) throws IOException {
         try (InputStream in = open(ref)) {
-            return BackupJson.MAPPER.readValue(in, type);
+            return JsonMappers.COMPONENTS.readValue(in, type);
         }
     }
 

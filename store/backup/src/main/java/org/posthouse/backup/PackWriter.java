@@ -19,6 +19,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.io.IOUtils;
+import org.posthouse.wire.JsonMappers;
 
 /// Packs files into tar archives. Full ones are stored in the background while the next fills.
 final class PackWriter implements Closeable {
@@ -48,7 +49,7 @@ final class PackWriter implements Closeable {
     }
 
     Point.Ref add(String entryName, Object record) throws IOException {
-        byte[] json = BackupJson.MAPPER.writeValueAsBytes(record);
+        byte[] json = JsonMappers.COMPONENTS.writeValueAsBytes(record);
         return add(entryName, json.length, new ByteArrayInputStream(json));
     }
 

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.apache.commons.io.function.IOBiConsumer;
+import org.posthouse.wire.JsonMappers;
 
 /// Streams the JSON of a manifest: a [Point], followed by `packs`, which has over a million entries for 5 TB.
 final class PointManifest {
@@ -20,12 +21,12 @@ final class PointManifest {
     private static final JsonFactory JSON = JsonFactory.builder()
             .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
             .build()
-            .setCodec(BackupJson.MAPPER);
+            .setCodec(JsonMappers.COMPONENTS);
 
     private PointManifest() {}
 
     static void write(Path file, Point point, PackSet names, PackTable packs) throws IOException {
-        var entries = BackupJson.MAPPER.writer().without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE);
+        var entries = JsonMappers.COMPONENTS.writer().without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE);
         try (JsonGenerator out = JSON.createGenerator(file.toFile(), JsonEncoding.UTF8)) {
             out.writeStartObject();
             out.writeObjectField("summary", point.summary());
@@ -53,7 +54,7 @@ final class PointManifest {
                 head.copyCurrentStructure(in);
             }
             head.writeEndObject();
-            Point point = BackupJson.MAPPER.readValue(head.asParser(), Point.class);
+            Point point = JsonMappers.COMPONENTS.readValue(head.asParser(), Point.class);
             if (!point.id().equals(id) || in.nextToken() != JsonToken.START_OBJECT) {
                 return Optional.empty();
             }

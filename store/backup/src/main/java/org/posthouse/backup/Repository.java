@@ -31,6 +31,7 @@ import org.posthouse.backup.storage.ObjectLocks;
 import org.posthouse.backup.storage.S3Storage;
 import org.posthouse.backup.storage.Storage;
 import org.posthouse.mailstore.StoreRuntime;
+import org.posthouse.wire.JsonMappers;
 
 /// The objects of a backup in their storage: compressed, then encrypted. All but packs of mail are stored twice, since
 /// much depends on each.
@@ -107,7 +108,7 @@ public record Repository(Storage storage, BackupKey key, Path work, StoreRuntime
 
     private static Optional<Label> label(Path file) {
         try {
-            return Optional.ofNullable(BackupJson.MAPPER.readValue(file.toFile(), Label.class));
+            return Optional.ofNullable(JsonMappers.COMPONENTS.readValue(file.toFile(), Label.class));
         } catch (IOException _) {
             return Optional.empty();
         }
@@ -129,7 +130,8 @@ public record Repository(Storage storage, BackupKey key, Path work, StoreRuntime
 
     /// Makes it this cluster's, new or not, and reads back what was written.
     void adopt(String cluster, int format) throws IOException {
-        Path file = Files.write(temporary(), BackupJson.MAPPER.writeValueAsBytes(new Label(format, key.fingerprint())));
+        Path file = Files.write(
+                temporary(), JsonMappers.COMPONENTS.writeValueAsBytes(new Label(format, key.fingerprint())));
         storage.put(LABEL, file, Sha256.of(file));
         write(catalog().ownedBy(cluster));
         if (!catalog().cluster.equals(cluster)) {
@@ -214,12 +216,12 @@ public record Repository(Storage storage, BackupKey key, Path work, StoreRuntime
 
     void write(String name, Object value) throws IOException {
         Path plain = temporary();
-        BackupJson.MAPPER.writeValue(plain.toFile(), value);
+        JsonMappers.COMPONENTS.writeValue(plain.toFile(), value);
         store(name, plain, 0);
     }
 
     <T> Optional<T> read(String name, Class<T> type) throws IOException {
-        return parse(name, file -> Optional.of(BackupJson.MAPPER.readValue(file.toFile(), type)));
+        return parse(name, file -> Optional.of(JsonMappers.COMPONENTS.readValue(file.toFile(), type)));
     }
 
     private <T> Optional<T> parse(String name, IOFunction<Path, Optional<T>> parser) throws IOException {

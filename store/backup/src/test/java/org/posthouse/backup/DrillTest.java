@@ -27,6 +27,7 @@ import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.StoreRuntime;
 import org.posthouse.testkit.Wait;
+import org.posthouse.wire.JsonMappers;
 
 class DrillTest extends WithBackup {
     @Test
@@ -78,7 +79,7 @@ class DrillTest extends WithBackup {
         node.host.require(UpdateRegistry.of(
                 "",
                 BackupStatus.Field.DRILL_ROTATION.set(
-                        BackupJson.MAPPER.writeValueAsString(DrillRotation.START.at("vs1", BOB, 0)))));
+                        JsonMappers.COMPONENTS.writeValueAsString(DrillRotation.START.at("vs1", BOB, 0)))));
         Files.move(his, dir.resolve("away"));
         assertThat(node.run(new BackupRequest.RunDrill()).problems()).isNotEmpty();
         assertThat(node.run(new BackupRequest.RunDrill(true)).bytes()).isEqualTo(4);

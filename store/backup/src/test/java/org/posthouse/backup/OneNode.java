@@ -54,6 +54,7 @@ import org.posthouse.mailstore.UserMail;
 import org.posthouse.mailstore.index.MessageRow;
 import org.posthouse.mailstore.index.StoreMemory;
 import org.posthouse.replication.LocalLog;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.TrustedClock;
 
 /// A cluster of one node in this process: real decisions and stores, no replication and no links. Also for the tests of
@@ -236,7 +237,8 @@ public final class OneNode implements LocalNode, AutoCloseable {
     public BackupResult run(BackupRequest request) throws IOException {
         now = now.plusSeconds(1);
         return jobs.run(
-                BackupJson.MAPPER.readValue(BackupJson.MAPPER.writeValueAsBytes(request), BackupRequest.class),
+                JsonMappers.COMPONENTS.readValue(
+                        JsonMappers.COMPONENTS.writeValueAsBytes(request), BackupRequest.class),
                 new ResultDraft());
     }
 

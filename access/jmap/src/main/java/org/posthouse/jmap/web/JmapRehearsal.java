@@ -3,7 +3,6 @@ package org.posthouse.jmap.web;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -24,6 +23,7 @@ import org.posthouse.scheduling.CalendarScheduler;
 import org.posthouse.session.Login;
 import org.posthouse.session.ScratchMailbox;
 import org.posthouse.wire.Duplex;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.StreamDuplex;
 import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
@@ -65,7 +65,6 @@ final class JmapRehearsal {
 
     private final JmapService service;
     private final JmapService.Served served;
-    private final ObjectMapper json = new ObjectMapper();
 
     private JmapRehearsal(JmapService service, JmapService.Served served) {
         this.service = service;
@@ -124,7 +123,7 @@ final class JmapRehearsal {
     }
 
     private JsonNode request(String line, String body) throws IOException {
-        return json.readTree(send(line, body));
+        return JsonMappers.DATA.readTree(send(line, body));
     }
 
     /// Sends a request with a token, since a password would be remembered as right, also for the real mail.

@@ -47,8 +47,8 @@ import org.posthouse.services.RemoteCall;
 import org.posthouse.services.ServingNode;
 import org.posthouse.services.machine.Installation;
 import org.posthouse.services.machine.Machine;
-import org.posthouse.services.text.Reports;
 import org.posthouse.support.ClusterFacts;
+import org.posthouse.wire.JsonMappers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -121,7 +121,7 @@ public final class ClusterControl implements AutoCloseable {
     public JsonNode status() throws IOException {
         folder.requireReachable();
         if (inside.isPresent()) {
-            return Reports.JSON.readTree(reported());
+            return JsonMappers.INDENTED.readTree(reported());
         }
         ObjectNode status = poll();
         for (JsonNode node : status.path("nodes")) {
@@ -142,7 +142,7 @@ public final class ClusterControl implements AutoCloseable {
             addProcess(frontEnd);
             frontEnd.put("state", frontEnd.has("pid") ? "up" : "down").put("address", each.address());
             frontEnd.put("heard", heard); // by the nodes: one that was just started may not be yet
-            frontEnd.withObjectProperty("ports").setAll(Reports.JSON.<ObjectNode>valueToTree(each.ports()));
+            frontEnd.withObjectProperty("ports").setAll(JsonMappers.INDENTED.<ObjectNode>valueToTree(each.ports()));
         }
         return status;
     }
@@ -159,7 +159,7 @@ public final class ClusterControl implements AutoCloseable {
         if (inside.isPresent()) {
             return inside.get().report();
         }
-        return StatusReport.parse(Reports.JSON.writeValueAsBytes(poll()));
+        return StatusReport.parse(JsonMappers.INDENTED.writeValueAsBytes(poll()));
     }
 
     private ObjectNode poll() throws IOException {

@@ -9,7 +9,7 @@ import org.posthouse.certificates.NodeCertificates;
 import org.posthouse.monitoring.Activity;
 import org.posthouse.services.health.NodeMonitoring;
 import org.posthouse.services.health.Troubles;
-import org.posthouse.services.text.Reports;
+import org.posthouse.wire.JsonMappers;
 
 /// Asks a node what [NodeMonitoring] and [CertificateReport] know.
 public final class MonitoringClient {
@@ -19,7 +19,7 @@ public final class MonitoringClient {
     public static JsonNode complete(JsonNode basic, ClusterControl control) {
         ObjectNode status = (ObjectNode) basic;
         try {
-            status.set(CertificateReport.FIELD, Reports.JSON.valueToTree(certificates(control)));
+            status.set(CertificateReport.FIELD, JsonMappers.INDENTED.valueToTree(certificates(control)));
         } catch (IOException _) {
             status.putNull(CertificateReport.FIELD); // The nodes may be of a release without this report.
         }

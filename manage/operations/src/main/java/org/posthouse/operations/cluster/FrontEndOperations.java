@@ -35,8 +35,8 @@ import org.posthouse.operations.client.Failures.UsageException;
 import org.posthouse.operations.client.StatusQuery;
 import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.DetachedProcesses;
-import org.posthouse.services.text.Reports;
 import org.posthouse.services.text.TextTable;
+import org.posthouse.wire.JsonMappers;
 
 @Topic(name = "front-end")
 public final class FrontEndOperations {
@@ -77,7 +77,7 @@ public final class FrontEndOperations {
     record ListAll() implements OperationRequest<Listing> {
         @Override
         public Listing run(Invocation call) throws IOException {
-            return Reports.JSON.treeToValue(call.control().status(), Listing.class);
+            return JsonMappers.INDENTED.treeToValue(call.control().status(), Listing.class);
         }
 
         @Override

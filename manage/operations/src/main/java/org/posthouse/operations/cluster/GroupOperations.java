@@ -33,8 +33,8 @@ import org.posthouse.operations.Waiting;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.client.StatusQuery;
-import org.posthouse.services.text.Reports;
 import org.posthouse.services.text.TextTable;
+import org.posthouse.wire.JsonMappers;
 
 @Topic(name = "group", help = "Manage virtual servers and their failover policy.")
 public final class GroupOperations {
@@ -48,7 +48,7 @@ public final class GroupOperations {
     record ListAll() implements OperationRequest<Groups> {
         @Override
         public Groups run(Invocation call) throws IOException {
-            return Reports.JSON.treeToValue(call.control().status(), Groups.class);
+            return JsonMappers.INDENTED.treeToValue(call.control().status(), Groups.class);
         }
 
         @Override

@@ -38,7 +38,7 @@ import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.DetachedProcesses;
 import org.posthouse.services.machine.Installation;
 import org.posthouse.services.machine.Machine;
-import org.posthouse.services.text.Reports;
+import org.posthouse.wire.JsonMappers;
 
 @Topic(name = "node")
 public final class NodeOperations {
@@ -55,7 +55,7 @@ public final class NodeOperations {
         @Override
         public Members run(Invocation call) throws IOException {
             JsonNode status = call.control().status();
-            return new Members(List.of(Reports.JSON.treeToValue(status.path("nodes"), Member[].class)), status);
+            return new Members(List.of(JsonMappers.INDENTED.treeToValue(status.path("nodes"), Member[].class)), status);
         }
 
         @Override

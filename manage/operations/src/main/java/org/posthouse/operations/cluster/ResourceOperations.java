@@ -43,8 +43,8 @@ import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.client.Failures.UsageException;
 import org.posthouse.operations.client.StatusQuery;
-import org.posthouse.services.text.Reports;
 import org.posthouse.services.text.TextTable;
+import org.posthouse.wire.JsonMappers;
 
 @Topic(name = "resource", help = "Manage the resources of virtual servers, such as vs1/imap.")
 public final class ResourceOperations {
@@ -164,7 +164,7 @@ public final class ResourceOperations {
                 throw Failures.of(
                         ProblemType.INCOMPLETE,
                         name.resource() + " was created, but is "
-                                + Reports.JSON
+                                + JsonMappers.INDENTED
                                         .convertValue(engine.path("health"), EngineHealth.class)
                                         .summary()
                                 + ". Mail may be deferred until you start the engine, correct it with 'posthouse"

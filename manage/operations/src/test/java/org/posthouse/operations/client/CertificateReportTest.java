@@ -14,9 +14,9 @@ import org.posthouse.cluster.Acme;
 import org.posthouse.monitoring.StatusMetrics;
 import org.posthouse.monitoring.Trouble;
 import org.posthouse.services.health.Troubles;
-import org.posthouse.services.text.Reports;
 import org.posthouse.support.MailCheck;
 import org.posthouse.support.Rule;
+import org.posthouse.wire.JsonMappers;
 
 class CertificateReportTest {
     private static final long DAY = 86_400_000;
@@ -44,7 +44,7 @@ class CertificateReportTest {
             next.issued = Optional.of(new Acme.Issued("", names, new Acme.Key("", ""), "", "a2", 0, 0, 0, 0));
             next.failedNames.put("old.example.org", new Acme.Pause(2, 0, 0, "no address"));
         });
-        JsonNode status = Reports.JSON.valueToTree(Map.of("certificates", CertificateReport.of(acme, PORTS)));
+        JsonNode status = JsonMappers.INDENTED.valueToTree(Map.of("certificates", CertificateReport.of(acme, PORTS)));
         assertThat(Troubles.of(status, DAY))
                 .extracting(Trouble::what)
                 .containsExactly(
@@ -64,8 +64,9 @@ class CertificateReportTest {
         long day = 86_400_000;
         AuthorityStatus authority = new AuthorityStatus("ab12", 400 * day);
         CertificateReport none = CertificateReport.of(Acme.NONE, List.of());
-        assertThat(Reports.JSON.<JsonNode>valueToTree(none).has("authorities")).isFalse();
-        JsonNode status = Reports.JSON.valueToTree(Map.of("certificates", none.trusting(List.of(authority))));
+        assertThat(JsonMappers.INDENTED.<JsonNode>valueToTree(none).has("authorities"))
+                .isFalse();
+        JsonNode status = JsonMappers.INDENTED.valueToTree(Map.of("certificates", none.trusting(List.of(authority))));
         assertThat(status.at("/certificates/authorities/0/ends").asLong()).isEqualTo(400 * day);
         CertificateReport report = CertificateReport.in(status);
         assertThat(CertificateText.of(report, 0)).contains("Cluster CA: until 1971-02-05 00:00 UTC, ab12");

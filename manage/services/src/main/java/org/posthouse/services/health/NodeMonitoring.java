@@ -29,7 +29,7 @@ import org.posthouse.monitoring.Monitoring;
 import org.posthouse.monitoring.Notice;
 import org.posthouse.monitoring.Reading;
 import org.posthouse.monitoring.Receiver;
-import org.posthouse.services.text.Reports;
+import org.posthouse.wire.JsonMappers;
 
 /// Runs a node's [Monitor] on its status, and answers operators' questions about activity and alerts.
 public final class NodeMonitoring implements Feature, Monitor.Sources {
@@ -102,7 +102,7 @@ public final class NodeMonitoring implements Feature, Monitor.Sources {
     public List<Offer> calls() {
         List<Offer> offers = new ArrayList<>(monitor.calls());
         offers.add(Reading.CALL.answeredBy((_, _) -> readings.own()).vital());
-        offers.add(ACTIVITY.answeredBy((_, _) -> Reports.JSON.valueToTree(readings.activity()))
+        offers.add(ACTIVITY.answeredBy((_, _) -> JsonMappers.INDENTED.valueToTree(readings.activity()))
                 .or(
                         head -> "alerts".equals(head.get(DO)),
                         ALERTS.answeredBy((_, _) -> new Listed(
@@ -123,8 +123,8 @@ public final class NodeMonitoring implements Feature, Monitor.Sources {
     public synchronized JsonNode status() {
         if (status == null || node.background().nanos() - gathered > FRESH.toNanos()) {
             ObjectNode fresh = membership();
-            fresh.set(CertificateReport.FIELD, Reports.JSON.valueToTree(certificates.report()));
-            fresh.set(Activity.FIELD, Reports.JSON.valueToTree(readings.activity()));
+            fresh.set(CertificateReport.FIELD, JsonMappers.INDENTED.valueToTree(certificates.report()));
+            fresh.set(Activity.FIELD, JsonMappers.INDENTED.valueToTree(readings.activity()));
             status = Troubles.addTo(fresh);
             gathered = node.background().nanos();
         }
@@ -134,7 +134,7 @@ public final class NodeMonitoring implements Feature, Monitor.Sources {
     @Override
     public ObjectNode membership() {
         try {
-            return (ObjectNode) Reports.JSON.readTree(cluster.get().json());
+            return (ObjectNode) JsonMappers.INDENTED.readTree(cluster.get().json());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

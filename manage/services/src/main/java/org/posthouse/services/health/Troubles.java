@@ -18,7 +18,7 @@ import org.posthouse.monitoring.Activity;
 import org.posthouse.monitoring.Monitor;
 import org.posthouse.monitoring.Trouble;
 import org.posthouse.replication.health.DeniedFile;
-import org.posthouse.services.text.Reports;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.TrustedClock;
 
 /// What is wrong with a cluster, by its status, for whoever was woken by it: what, since when, what users notice of it,
@@ -66,7 +66,8 @@ public final class Troubles {
     public static ObjectNode addTo(ObjectNode status) {
         return status.set(
                 "troubles",
-                Reports.JSON.valueToTree(of(status, TrustedClock.system().millis())));
+                JsonMappers.INDENTED.valueToTree(
+                        of(status, TrustedClock.system().millis())));
     }
 
     private static String text(JsonNode of, String field) {
@@ -190,7 +191,7 @@ public final class Troubles {
     }
 
     private static EngineHealth health(JsonNode engine) {
-        return Reports.JSON.convertValue(engine.path("health"), EngineHealth.class);
+        return JsonMappers.INDENTED.convertValue(engine.path("health"), EngineHealth.class);
     }
 
     /// Whether an engine of the same kind scans for its virtual server.

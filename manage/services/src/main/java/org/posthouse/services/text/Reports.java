@@ -1,6 +1,5 @@
 package org.posthouse.services.text;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,9 +19,6 @@ import org.posthouse.wire.JsonMappers;
 /// [#KEPT_MAX].
 public final class Reports {
     public static final int KEPT_MAX = 400;
-
-    /// For reports, records and cases: a later release's fields are passed over.
-    public static final JsonMapper JSON = JsonMappers.INDENTED;
 
     private static final DateTimeFormatter NAME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss", Locale.ROOT).withZone(ZoneId.of("UTC"));
@@ -46,7 +42,8 @@ public final class Reports {
     public String keep(Report report) throws IOException {
         Files.createDirectories(folder);
         String name = NAME.format(Instant.ofEpochMilli(report.at()));
-        AtomicFiles.write(folder.resolve(name + ".json"), JSON.writeValueAsBytes(report), AtomicFiles.Sync.NONE);
+        AtomicFiles.write(
+                folder.resolve(name + ".json"), JsonMappers.INDENTED.writeValueAsBytes(report), AtomicFiles.Sync.NONE);
         List<String> names = names();
         for (String old : names.subList(0, Math.max(0, names.size() - KEPT_MAX))) {
             Files.delete(folder.resolve(old + ".json"));
@@ -78,7 +75,7 @@ public final class Reports {
             throw new IOException("there is no report '" + name + "' in " + folder + "; there are "
                     + (names().isEmpty() ? "none" : String.join(", ", names())));
         }
-        return JSON.readValue(file.toFile(), Report.class);
+        return JsonMappers.INDENTED.readValue(file.toFile(), Report.class);
     }
 
     /// A moment in UTC, to the second.
