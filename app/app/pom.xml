@@ -4,6 +4,9 @@
   <parent><groupId>org.posthouse</groupId><artifactId>posthouse</artifactId><version>0.3.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>app</artifactId>
   <dependencies>
+    <dependency><groupId>org.posthouse</groupId><artifactId>pop3</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>sharing</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>migration</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>backup</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>compliance</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>operations</artifactId></dependency>
@@ -13,5 +16,6 @@
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>backup</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>folders</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -6,6 +6,7 @@
   <!-- Three test classes run at a time, each with a cluster of its own. -->
   <properties><test.heap>-Xmx2g</test.heap></properties>
   <dependencies>
+    <dependency><groupId>org.posthouse</groupId><artifactId>migration</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>wire</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>app</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>sieve</artifactId></dependency>

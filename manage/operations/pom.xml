@@ -4,6 +4,8 @@
   <parent><groupId>org.posthouse</groupId><artifactId>posthouse</artifactId><version>0.3.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>operations</artifactId>
   <dependencies>
+    <dependency><groupId>org.posthouse</groupId><artifactId>pop3</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>migration</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>wire</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>folders</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>calls</artifactId></dependency>

@@ -11,16 +11,12 @@
     <dependency><groupId>org.posthouse</groupId><artifactId>frontend</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>fulltext</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>imap</artifactId></dependency>
-    <dependency><groupId>org.posthouse</groupId><artifactId>pop3</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>smtp</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>transport</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>quarantine</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>monitoring</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>backup</artifactId></dependency>
-    <dependency><groupId>org.posthouse</groupId><artifactId>migration</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>admin</artifactId></dependency>
-    <dependency><groupId>org.posthouse</groupId><artifactId>folders</artifactId></dependency>
-    <dependency><groupId>org.posthouse</groupId><artifactId>sharing</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>compliance</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>nntp</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>directory</artifactId></dependency>
