@@ -60,8 +60,8 @@ class TidyTest {
     private static final List<Reserved> RESERVED = List.of(
             new Reserved(Pattern.compile("ATOMIC_MOVE"), "use AtomicFiles", Set.of("AtomicFiles.java")),
             new Reserved(
-                    Pattern.compile(
-                            "new (Object|Json)Mapper\\(|JsonMapper\\.builder\\(|JsonMappers\\.\\w+\\.(copy|rebuild)\\("),
+                    Pattern.compile("new (Object|Json)Mapper\\(|JsonMapper\\.builder\\("
+                            + "|JsonMappers\\.\\w+\\.(copy|rebuild)\\("),
                     "use one of JsonMappers",
                     Set.of(
                             "JsonMappers.java",
