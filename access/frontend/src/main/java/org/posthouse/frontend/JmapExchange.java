@@ -15,7 +15,7 @@ import org.posthouse.frontend.HttpNodeSide.LostException;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkStream;
 import org.posthouse.link.Opening;
-import org.posthouse.session.OwnerWait;
+import org.posthouse.session.OwnerWatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +37,7 @@ final class JmapExchange implements AutoCloseable {
     private long waitsUntil;
     private long routesSeen;
     private Duration pause = FIRST_PAUSE;
-    private OwnerWait watch;
+    private OwnerWatch watch;
     private Link owner;
     private long givenAt;
     private HttpNodeSide.Response response;
@@ -87,7 +87,7 @@ final class JmapExchange implements AutoCloseable {
     }
 
     private boolean attempt(String virtualServer) throws IOException, LostException {
-        watch = new OwnerWait(client.routes(), virtualServer);
+        watch = new OwnerWatch(client.routes(), virtualServer);
         Optional<Link> link = watch.owner();
         if (link.isEmpty()) {
             if (pause.equals(LONGEST_PAUSE)) {

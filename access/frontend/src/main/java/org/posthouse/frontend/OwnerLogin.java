@@ -10,7 +10,7 @@ import org.posthouse.link.Link;
 import org.posthouse.link.LinkStream;
 import org.posthouse.login.ScramSalt;
 import org.posthouse.session.Login;
-import org.posthouse.session.OwnerWait;
+import org.posthouse.session.OwnerWatch;
 import org.posthouse.session.Protocol;
 import org.posthouse.session.SessionService;
 import org.slf4j.Logger;
@@ -135,7 +135,7 @@ final class OwnerLogin implements Login {
     private Outcome at(Route owner, Link link, Attempt attempt) throws IOException {
         LinkStream stream = link.open(SessionService.opening(protocol, owner.virtualServer(), attempt));
         boolean handedOver = false;
-        try (OwnerWait wait = new OwnerWait(routes, owner.virtualServer())) {
+        try (OwnerWatch wait = new OwnerWatch(routes, owner.virtualServer())) {
             wait.use(link, stream);
             stream.readTimeout(ANSWER_WITHIN);
             Outcome outcome = SessionService.answer(protocol, stream, attempt);

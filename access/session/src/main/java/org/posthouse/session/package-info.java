@@ -3,7 +3,7 @@
 ///
 /// IMAP, POP3 and news run at the owner. A protocol gives its [Conversation], keeps what its commands share in a
 /// [ClientSession], and says with what it sends how the session's token changes ([ResumableSession#send]). SMTP runs in
-/// the front end, so there is no token: it repeats a request at the next owner ([OwnerWait]), as the log-ins of the
+/// the front end, so there is no token: it repeats a request at the next owner ([OwnerWatch]), as the log-ins of the
 /// others do. All three pass the same [LoginGate].
 ///
 /// Promises:

@@ -26,7 +26,7 @@ import org.posthouse.link.call.CallRefusedException;
 import org.posthouse.link.call.LinkCall;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
-import org.posthouse.session.OwnerWait;
+import org.posthouse.session.OwnerWatch;
 import org.posthouse.session.Owners;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -93,7 +93,7 @@ public final class RemoteReception extends DirectoryReception implements AutoClo
     private interface Attempt<T> {
         /// @param left of the time for all tries
         /// @return empty if the node said "retry"
-        Optional<T> at(Link owner, OwnerWait wait, Duration left) throws IOException;
+        Optional<T> at(Link owner, OwnerWatch wait, Duration left) throws IOException;
     }
 
     /// How long to wait for the answer to a question: briefly at first, since a frozen owner never answers and
@@ -187,7 +187,7 @@ public final class RemoteReception extends DirectoryReception implements AutoClo
             String virtualServer, Duration atMost, String what, BooleanSupplier hungUp, Attempt<T> attempt) {
         long until = System.nanoTime() + atMost.toNanos();
         Duration pause = patience.pauseFirst();
-        try (OwnerWait wait = new OwnerWait(owners, virtualServer)) {
+        try (OwnerWatch wait = new OwnerWatch(owners, virtualServer)) {
             while (true) {
                 long seen = wait.changes();
                 Optional<Link> owner = wait.owner();
@@ -216,7 +216,7 @@ public final class RemoteReception extends DirectoryReception implements AutoClo
         }
     }
 
-    private static <T> Optional<T> once(Link owner, OwnerWait wait, Duration left, String what, Attempt<T> attempt) {
+    private static <T> Optional<T> once(Link owner, OwnerWatch wait, Duration left, String what, Attempt<T> attempt) {
         try {
             return attempt.at(owner, wait, left);
         } catch (IOException | IllegalArgumentException e) {

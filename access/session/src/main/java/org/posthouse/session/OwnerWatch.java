@@ -9,7 +9,7 @@ import org.posthouse.link.LinkStream;
 
 /// Follows one virtual server's owner while something is to be brought there: waits for changes, and cuts the
 /// stream in use when its owner is deposed. A frozen owner resets nothing by itself.
-public final class OwnerWait implements AutoCloseable {
+public final class OwnerWatch implements AutoCloseable {
     private final Owners owners;
     private final String virtualServer;
     private final ReentrantLock lock = new ReentrantLock();
@@ -19,7 +19,7 @@ public final class OwnerWait implements AutoCloseable {
     private Link usedLink;
     private LinkStream usedStream;
 
-    public OwnerWait(Owners owners, String virtualServer) {
+    public OwnerWatch(Owners owners, String virtualServer) {
         this.owners = owners;
         this.virtualServer = virtualServer;
         this.watch = owners.watch(virtualServer, this::noteChange);
