@@ -2,11 +2,14 @@ package org.posthouse.imap;
 
 import java.util.Optional;
 import java.util.function.ToLongFunction;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.fulltext.FullText;
 import org.posthouse.imap.search.SortKeys;
+import org.posthouse.login.AccessFile;
 import org.posthouse.login.LoginThrottle;
 import org.posthouse.login.SaslExchange.Mechanisms;
 import org.posthouse.session.ClientRules;
+import org.posthouse.session.CurrentOffer;
 
 /// How a server presents itself and what it allows.
 ///
@@ -120,6 +123,20 @@ public record ImapSettings(
     /// Whether access tokens are taken.
     public Mechanisms sasl() {
         return access.sasl();
+    }
+
+    /// Returns the settings of a node, as its `access.json` and the cluster's login providers shape them.
+    public static ImapSettings of(
+            LocalNode node, boolean plainTextLogin, ToLongFunction<String> quota, AccessFile file) {
+        return new ImapSettings(
+                        node.name(),
+                        plainTextLogin,
+                        ImapLimits.DEFAULT,
+                        quota,
+                        Sharing.UNCHECKED,
+                        new LoginThrottle(file.logins(), node.background()::nanos),
+                        ImapAccess.of(file).sasl(file.sasl(new CurrentOffer(node::image))))
+                .capabilities(Capabilities.of(file));
     }
 
     /// With [ImapLimits#DEFAULT] and no quota.

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import org.posthouse.cluster.ClientProtocol;
 import org.posthouse.cluster.ResourceType;
 import org.posthouse.cluster.ResourceTypeFacts;
@@ -22,6 +21,7 @@ import org.posthouse.delivery.scanning.ServerScanner;
 import org.posthouse.feature.Feature;
 import org.posthouse.feature.ServiceContext;
 import org.posthouse.link.Link;
+import org.posthouse.login.AccessFile;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.session.ClientAccess;
@@ -65,7 +65,7 @@ public final class SmtpType implements Feature, ResourceType<ServiceContext> {
                     CLIENT_REPEATS));
 
     private final ClientAccess access;
-    private final UnaryOperator<SmtpOptions> limits;
+    private final AccessFile limits;
     private final AddressBook addresses;
     private final Quotas quotas;
     private final IncomingChecks incoming;
@@ -73,11 +73,11 @@ public final class SmtpType implements Feature, ResourceType<ServiceContext> {
     private final BiFunction<String, MailStore, ServerScanner> scanners;
     private final Map<String, SmtpResource> opened = new ConcurrentHashMap<>();
 
-    /// @param limits applies this node's limits to a virtual server's options
+    /// @param limits this node's `access.json`
     /// @param scanners returns what a virtual server scans with
     public SmtpType(
             ClientAccess access,
-            UnaryOperator<SmtpOptions> limits,
+            AccessFile limits,
             AddressBook addresses,
             Quotas quotas,
             IncomingChecks incoming,
@@ -157,8 +157,9 @@ public final class SmtpType implements Feature, ResourceType<ServiceContext> {
 
         SmtpOptions options() {
             String host = context.get(HOST_NAME);
-            return limits.apply(SmtpOptions.of(host.isEmpty() ? context.virtualServer() : host, context.get(POSTMASTER))
-                    .authInClear(access.rules().plainTextLogin()));
+            return SmtpOptions.of(host.isEmpty() ? context.virtualServer() : host, context.get(POSTMASTER))
+                    .authInClear(access.rules().plainTextLogin())
+                    .limitedBy(limits);
         }
 
         private void serve(Duplex client, SmtpRole role) throws IOException {

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.posthouse.admin.Access;
 import org.posthouse.admin.AccessGuard;
 import org.posthouse.admin.Api;
@@ -21,6 +22,7 @@ import org.posthouse.console.Console;
 import org.posthouse.console.SessionCookie;
 import org.posthouse.dav.CalendarLinkRoute;
 import org.posthouse.dns.DnsClient;
+import org.posthouse.feature.Feature;
 import org.posthouse.feature.LocalNode;
 import org.posthouse.frontend.HttpRelay;
 import org.posthouse.http.HttpServer;
@@ -28,43 +30,48 @@ import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.LinkServices;
 import org.posthouse.link.LinkStream;
+import org.posthouse.link.call.Offer;
 import org.posthouse.monitoring.Monitoring;
 import org.posthouse.operations.catalog.ServedOperations;
 import org.posthouse.scheduling.share.CalendarLinks;
-import org.posthouse.services.ServingNode;
 import org.posthouse.services.machine.ClusterFolder;
+import org.posthouse.services.machine.ServingNode;
 import org.posthouse.transport.node.NameServers;
 import org.posthouse.webmail.Webmail;
 import org.posthouse.wire.TrustedClock;
 
 /// Wires a node to `admin` and `webmail`: answers the requests that an [HttpRelay] brings. The server is built at
 /// the first one.
-final class NodeHttp implements LinkService {
+final class NodeHttp implements Feature, LinkService {
     private static final Duration QUERY_MAX = Duration.ofSeconds(2);
 
-    private final ServingNode node;
-    private final Monitoring monitoring;
-    private final Tasks tasks;
+    private final Supplier<ServingNode> serving;
     private final Access access;
+    private final Monitoring monitoring;
     private final CalendarLinks calendarLinks;
+    private ServingNode node; // null until this feature starts, like the tasks
+    private Tasks tasks;
     private HttpServer server;
 
-    NodeHttp(ServingNode node, Access access, Monitoring monitoring, CalendarLinks calendarLinks) {
-        this.calendarLinks = calendarLinks;
-        this.node = node;
+    NodeHttp(Supplier<ServingNode> serving, Access access, Monitoring monitoring, CalendarLinks calendarLinks) {
+        this.serving = serving;
         this.access = access;
         this.monitoring = monitoring;
-        this.tasks = new Tasks(
-                node.node(),
-                node::links,
-                TrustedClock.system().stamps(),
-                node.workplace().dir().resolveSibling("tasks.json"));
+        this.calendarLinks = calendarLinks;
     }
 
-    void register(LinkServices services) throws IOException {
-        ClusterFolder.delete(node.workplace().dir()); // uploads that a crash has left
-        tasks.offer().register(services);
-        services.register(HttpRelay.KIND, LinkServices::everyone, this);
+    @Override
+    public void start() throws IOException {
+        node = serving.get();
+        Path uploads = node.workplace().dir();
+        tasks = new Tasks(
+                node.node(), node::links, TrustedClock.system().stamps(), uploads.resolveSibling("tasks.json"));
+        ClusterFolder.delete(uploads); // A crash may have left some.
+    }
+
+    @Override
+    public List<Offer> calls() {
+        return List.of(tasks.offer(), Offer.streams(HttpRelay.KIND, LinkServices::everyone, this));
     }
 
     /// Returns the resolver with which webmail and push find other sites.

@@ -13,5 +13,5 @@
 /// f1/ ... fM/           one folder a front end: tls/, run/, log/
 /// ```
 ///
-/// Read first: [NodeProcess], [FrontEndProcess].
+/// Read first: [NodeFeatures], [NodeProcess], [FrontEndProcess].
 package org.posthouse.app;

@@ -4,7 +4,7 @@ import java.io.Console;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import org.posthouse.services.RemoteCall;
+import org.posthouse.services.machine.RemoteCall;
 import org.posthouse.wire.TextFile;
 
 /// Asks whoever runs an operation.

@@ -7,7 +7,7 @@ import org.posthouse.jobs.Tick;
 import org.posthouse.link.call.Offer;
 import org.posthouse.mailstore.records.RecordKind;
 
-/// Lists what a feature brings to a node. Each list is read once, before the node starts. A feature that has a say in
+/// Lists what a feature brings to a node. Each list is read once. A feature that has a say in
 /// incoming mail implements `DeliveryFeature` instead.
 public interface Feature {
     default List<RecordKind<?>> recordKinds() {

@@ -11,8 +11,8 @@ import org.posthouse.admin.Operation;
 import org.posthouse.admin.UncheckedCommands;
 import org.posthouse.operations.Declaration;
 import org.posthouse.operations.JsonCall;
-import org.posthouse.services.RemoteCall;
-import org.posthouse.services.ServingNode;
+import org.posthouse.services.machine.RemoteCall;
+import org.posthouse.services.machine.ServingNode;
 
 /// Runs operations inside a node, for the API and the console.
 public record ServedOperations(ServingNode node) implements UncheckedCommands {

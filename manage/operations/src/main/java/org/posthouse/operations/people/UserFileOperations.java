@@ -27,7 +27,7 @@ import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.people.UserImport.Existing;
 import org.posthouse.operations.people.UserImport.Outcome;
-import org.posthouse.services.RemoteCall;
+import org.posthouse.services.machine.RemoteCall;
 import org.posthouse.services.text.TextTable;
 import org.posthouse.wire.Csv;
 import org.posthouse.wire.LogText;

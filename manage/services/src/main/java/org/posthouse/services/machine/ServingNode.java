@@ -1,4 +1,4 @@
-package org.posthouse.services;
+package org.posthouse.services.machine;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -20,8 +20,6 @@ import org.posthouse.link.LinkServices;
 import org.posthouse.link.LinkSettings;
 import org.posthouse.link.Links;
 import org.posthouse.link.PeerIdentity;
-import org.posthouse.services.machine.Machine;
-import org.posthouse.services.machine.NodeSetup;
 
 /// The cluster as a node that serves HTTP sees it. To commands it looks like an operator's machine with no node or
 /// front end: their folder is `api/` in the node's, and they share links to all nodes, this one included.

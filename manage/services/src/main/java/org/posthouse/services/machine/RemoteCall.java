@@ -1,4 +1,4 @@
-package org.posthouse.services;
+package org.posthouse.services.machine;
 
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;

@@ -1,0 +1,294 @@
+package org.posthouse.app;
+
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.posthouse.admin.Access;
+import org.posthouse.admin.AuditService;
+import org.posthouse.admin.NodeAccess;
+import org.posthouse.agent.AgentNode;
+import org.posthouse.agent.NodeAgent;
+import org.posthouse.backup.BackupFeature;
+import org.posthouse.certificates.NodeCertificates;
+import org.posthouse.compliance.ComplianceFeature;
+import org.posthouse.delivery.AddressBook;
+import org.posthouse.delivery.ClusterOutgoing;
+import org.posthouse.delivery.DeliveryFeature;
+import org.posthouse.delivery.Quotas;
+import org.posthouse.delivery.SpoolSpace;
+import org.posthouse.delivery.UserUpkeep;
+import org.posthouse.delivery.engines.ContentScanners;
+import org.posthouse.delivery.intake.DeliverService;
+import org.posthouse.delivery.intake.DeliverySteps;
+import org.posthouse.delivery.rules.ScriptCalls;
+import org.posthouse.delivery.rules.SieveRules;
+import org.posthouse.delivery.rules.VacationReplies;
+import org.posthouse.delivery.trace.TraceKeeper;
+import org.posthouse.delivery.trace.TraceService;
+import org.posthouse.directory.DirectoryService;
+import org.posthouse.directory.KeyFileTokens;
+import org.posthouse.directory.NodeProviders;
+import org.posthouse.directory.PasswordService;
+import org.posthouse.directory.PasswordVerifier;
+import org.posthouse.directory.UsageService;
+import org.posthouse.dns.MailDns;
+import org.posthouse.feature.Features;
+import org.posthouse.feature.ServiceContext;
+import org.posthouse.feature.secrets.Secrets;
+import org.posthouse.http.WebAccess;
+import org.posthouse.imap.ImapSettings;
+import org.posthouse.imap.ImapType;
+import org.posthouse.jmap.web.WebSending;
+import org.posthouse.jmap.web.WebType;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.PeerIdentity;
+import org.posthouse.login.AccessFile;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.managesieve.ManageSieveType;
+import org.posthouse.migration.ImportCalls;
+import org.posthouse.migration.NodeImports;
+import org.posthouse.nntp.NewsType;
+import org.posthouse.nntp.NodeFeeds;
+import org.posthouse.pop3.Pop3Type;
+import org.posthouse.quarantine.Quarantines;
+import org.posthouse.quarantine.learning.JunkMoves;
+import org.posthouse.quarantine.learning.SpamLearning;
+import org.posthouse.resources.BasicResources;
+import org.posthouse.scheduling.IncomingInvitations;
+import org.posthouse.services.UpgradeService;
+import org.posthouse.services.checks.ProbeCall;
+import org.posthouse.services.checks.SendingAddresses;
+import org.posthouse.services.health.AlertChannels;
+import org.posthouse.services.health.NodeMonitoring;
+import org.posthouse.services.health.Readings;
+import org.posthouse.services.machine.NodeSetup;
+import org.posthouse.services.machine.ServingNode;
+import org.posthouse.session.ClientAccess;
+import org.posthouse.session.Login;
+import org.posthouse.session.MailboxLogin;
+import org.posthouse.session.SessionServer;
+import org.posthouse.session.SessionType;
+import org.posthouse.session.SessionsService;
+import org.posthouse.sharing.ClusterStores;
+import org.posthouse.sharing.FolderCalls;
+import org.posthouse.sharing.MailTransfers;
+import org.posthouse.sharing.ServerMap;
+import org.posthouse.sharing.moves.NodeMoves;
+import org.posthouse.smtp.IncomingChecks;
+import org.posthouse.smtp.IncomingService;
+import org.posthouse.smtp.SmtpType;
+import org.posthouse.transport.DirectMail;
+import org.posthouse.transport.Ways;
+import org.posthouse.transport.node.HostDialer;
+import org.posthouse.transport.node.NameServers;
+import org.posthouse.transport.node.NodeEgress;
+import org.posthouse.transport.node.NodeWays;
+import org.posthouse.transport.node.TransportType;
+import org.posthouse.transport.signing.DkimKeys;
+import org.posthouse.transport.signing.SigningKeys;
+import org.posthouse.webmail.Webmail;
+import org.posthouse.wire.TlsIdentity;
+
+/// Lists the features of a node, in the order in which they start. A new feature is one line here.
+final class NodeFeatures {
+    private final NodeSetup setup;
+    private final AgentNode node;
+    private final String listen;
+    private final Features features;
+    private final AccessFile access;
+    private final TlsIdentity shown;
+
+    // Each field is set where its feature is listed. Earlier features reach later ones only once the node runs.
+    private Secrets secrets;
+    private NodeEgress egress;
+    private TraceService trace;
+    private ClusterStores stores;
+    private NodeDirectory people;
+    private UsageService usage;
+    private Quarantines quarantines;
+    private ContentScanners scanners;
+    private DeliverySteps steps;
+    private Ways ways;
+    private DkimKeys keyFiles;
+    private SigningKeys signing;
+    private TransportType transport;
+    private IncomingChecks checks;
+    private ClientAccess clients;
+    private SmtpType smtp;
+    private ImapType imap;
+    private Pop3Type pop3;
+    private NodeFeeds feeds;
+    private AuditService audit;
+    private Access signIns;
+    private WebType web;
+    private NodeCertificates certificates;
+    private NodeMonitoring monitoring;
+
+    /// @param listen the address on which mail clients are served
+    NodeFeatures(NodeSetup setup, AgentNode node, String listen, PeerIdentity identity) throws IOException {
+        this.setup = setup;
+        this.node = node;
+        this.listen = listen;
+        this.features = new Features(node);
+        this.access = AccessFile.ofNode(setup.folder());
+        this.shown = TlsIdentity.in(setup.tls());
+        addBasics();
+        addPeople();
+        addMailFlow();
+        addProtocols();
+        addWeb();
+        addAdministration(identity);
+    }
+
+    private void addBasics() throws IOException {
+        secrets = features.add(new Secrets(node));
+        egress = features.add(new NodeEgress(node, secrets, setup.trial(), () -> agent().exits()));
+        trace = features.add(new TraceService(node.folder()));
+        stores = features.add(new ClusterStores(new ServerMap(node, this::learningFrom)));
+        features.add(new BasicResources(node.folder()));
+    }
+
+    private void addPeople() throws IOException {
+        var hashes = new PasswordVerifier(System::nanoTime, new SecureRandom());
+        var tokens = KeyFileTokens.of(access, node.folder());
+        var providers = features.addLate(new NodeProviders(node, secrets, hashes, tokens));
+        var imports = features.addLate(new NodeImports(node, secrets, hashes, this::readsMail));
+        people = NodeDirectory.of(node, access, hashes, providers, imports.logins(), secrets, egress);
+        features.add(new DirectoryService(people.directory(), people.guard()));
+        features.add(new PasswordService(node, people.guard()));
+        features.add(new UserUpkeep(node));
+        usage = features.add(new UsageService(node, people.guard()));
+        features.add(new ImportCalls(node));
+        features.add(new MailTransfers(node));
+        features.add(new NodeMoves(node));
+        features.add(new FolderCalls(node, stores));
+    }
+
+    private void addMailFlow() throws IOException {
+        AddressBook book = people.addresses();
+        var spools = new SpoolSpace(node.folder().resolve("spool"), SpoolSpace.Limits.DEFAULT);
+        var outgoing = new ClusterOutgoing(node, name -> transport.serves(name));
+        steps = new DeliverySteps(outgoing, () -> features.ofType(DeliveryFeature.class));
+        quarantines = features.add(new Quarantines(node, book, spools));
+        scanners = features.add(quarantines.scanners());
+        features.addLate(new SpamLearning(node));
+        features.add(new SieveRules(node, outgoing, book));
+        features.add(new ScriptCalls(node));
+        features.add(new VacationReplies(node, outgoing));
+        features.add(new DeliverService(name -> smtp.store(name, transport.serves(name)), quotas(), steps));
+        keyFiles = features.add(new DkimKeys(node.folder().resolve("dkim"), node::peers));
+        signing = new SigningKeys(node, secrets, keyFiles);
+        ways = new NodeWays(node, this::accepting, scanners::forDelivery, steps);
+        var redirects = people.directory().redirects();
+        transport =
+                features.add(new TransportType(node, book, redirects, ways, egress, signing, quarantines::takeReply));
+        checks = features.add(incoming()).checks(spools);
+    }
+
+    private void addProtocols() {
+        AddressBook book = people.addresses();
+        ImapSettings usual = ImapSettings.of(node, setup.loginInClear(), quotas()::bytesMax, access);
+        clients = new ClientAccess(listen, shown, access.listener(), usual.rules(), people.guard(), this::login);
+        smtp = features.add(new SmtpType(clients, access, book, quotas(), checks, steps, scanners::forDelivery));
+        imap = features.add(new ImapType(node, clients, usual, people.directory(), stores));
+        pop3 = features.add(new Pop3Type(node, clients));
+        features.add(new ManageSieveType(node, clients));
+        feeds = new NodeFeeds(node, secrets, egress.hosts(), scanners);
+        features.add(new NewsType(node, clients, book, stores, feeds));
+        features.add(new SessionsService(node.name(), this::sessions));
+    }
+
+    private void addWeb() {
+        audit = features.addLate(new AuditService(node));
+        signIns = features.addLate(new NodeAccess(node, audit.audit(), people.directory(), secrets, access))
+                .access();
+        WebAccess browsers = signIns.web();
+        browsers.onSignIn(usage::signedIn);
+        MailDns dns = NodeHttp.dns(node, setup.trial());
+        var sending = new WebSending(node, smtp, ways::owner);
+        web = features.add(new WebType(
+                node, clients, imap, sending, stores, browsers, dns, () -> Webmail.ownerRoutes(node, browsers, dns)));
+        features.add(new IncomingInvitations(web.scheduler().filer()));
+    }
+
+    private void addAdministration(PeerIdentity identity) throws IOException {
+        features.add(new ComplianceFeature(node, imap::texts));
+        features.addLate(new BackupFeature(node, secrets, keyFiles::allKeys, keyFiles::keep));
+        features.addLate(new ProbeCall(node, setup, listen, egress, signing));
+        features.addLate(new UpgradeService(node, () -> agent().formatHold()));
+        HostDialer hosts = egress.hosts();
+        certificates = features.addLate(
+                new NodeCertificates(node, secrets, identity, setup.authority(), shown, hosts.dns(), hosts::connect));
+        var readings = new Readings(node, quarantines, () -> sessions().size(), feeds::failing, checks);
+        DirectMail alerts = transport.direct(AlertChannels.orDirect(egress));
+        var channels = new AlertChannels(node, secrets, alerts, () -> SendingAddresses.helo(agent()));
+        monitoring =
+                features.addLate(new NodeMonitoring(node, () -> agent().status(), readings, certificates, channels));
+        Supplier<ServingNode> serving = () -> new ServingNode(setup, agent(), identity, monitoring::status);
+        features.addLate(new NodeHttp(
+                serving, signIns, monitoring.monitor(), web.scheduler().links()));
+    }
+
+    Features all() {
+        return features;
+    }
+
+    /// Starts the features, once the agent has started.
+    void start(LinkServices services) throws IOException {
+        agent().surround(audit);
+        agent().beforeLeaving(features::beforeLeaving);
+        agent().testScanningBy(scanners::validate);
+        agent().testCertificatesBy(certificates::checks);
+        features.start(services);
+    }
+
+    /// Starts what a process must have only once, or what reaches beyond the cluster unasked.
+    void startProcessWork() {
+        certificates.startUpkeep(listen, agent()::owned);
+        monitoring.startRounds();
+        new TraceKeeper(node.name(), Optional.of(trace), node::peers, node.background(), node.random()).start();
+    }
+
+    private NodeAgent agent() {
+        return node.agent().orElseThrow(() -> new IllegalStateException(node.name() + " is still starting"));
+    }
+
+    private Quotas quotas() {
+        return Quotas.in(node::image);
+    }
+
+    private IncomingService incoming() {
+        return new IncomingService(
+                node,
+                setup.trial().isPresent(),
+                image -> NameServers.setting(image, setup.trial()),
+                row -> transport.countDmarc(row.virtualServer(), row.domain(), row.row()));
+    }
+
+    private Optional<MailStore> accepting(String virtualServer) {
+        return smtp.store(virtualServer, false).map(DeliverService.Served::store);
+    }
+
+    private Login login(ServiceContext context) {
+        return new MailboxLogin(
+                context, people.directory(), people.guard(), node::image, people.remote(), this::learningFrom);
+    }
+
+    private MailStore learningFrom(MailStore store) {
+        return new JunkMoves(store, () -> SpamLearning.enabled(node.image()));
+    }
+
+    private List<SessionServer.Listed> sessions() {
+        return features.ofType(SessionType.class).stream()
+                .flatMap(SessionType::sessions)
+                .toList();
+    }
+
+    private boolean readsMail(String user) {
+        return Stream.concat(imap.sessions(), pop3.sessions())
+                .anyMatch(session -> session.user().equals(user));
+    }
+}
