@@ -1,5 +1,15 @@
 package org.posthouse.cli;
 
+import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
+import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import java.util.stream.Stream;
+import java.util.Comparator;
+import java.util.TreeSet;
+import java.util.Set;
+import java.util.LinkedHashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.Dependency;
@@ -19,13 +29,33 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// Holds the order of the floors (ARCHITECTURE.md): imports go downward only, the pure modules touch nothing
-/// outside, and each library is opened in the modules that own it. There is no list of exceptions.
+/// Holds the code to the floors of ARCHITECTURE.md: imports go downward only, packages form no cycles, pure modules
+/// touch nothing outside, the store and the mail flow start no clocks or threads, and each library has its modules.
 public class FloorsTest {
     private static final Path ROOT = Path.of(System.getProperty("posthouse.root"));
 
-    /// The table "Floors", by module. Modules on one floor do not import each other.
+    /// The table "Floors", by module. Modules in one row do not import each other.
     private static final Map<String, Row> ROWS = rows();
+
+    private static final List<String> WITHOUT_CYCLES = List.of("operations", "services", "delivery", "jmap");
+
+    /// The folders whose modules a simulator must be able to run.
+    private static final List<String> SIMULATED = List.of("store", "flow");
+
+    private static final Pattern CLOCKS_AND_THREADS = Pattern.compile(String.join(
+            "|",
+            "java\\.lang\\.System\\.(currentTimeMillis|nanoTime)",
+            "java\\.time\\.\\w+\\.(now|system|systemUTC|systemDefaultZone)",
+            "java\\.lang\\.Thread\\.(<init>|ofVirtual|ofPlatform|startVirtualThread|sleep)",
+            "java\\.util\\.Timer\\..*",
+            "java\\.util\\.concurrent\\.(Executors|\\w*ThreadPoolExecutor|ForkJoinPool)\\.(new.*|<init>|commonPool)",
+            "java\\.util\\.concurrent\\.(TimeUnit\\.sleep|locks\\.LockSupport\\.park(Nanos|Until))",
+            "java\\.util\\.concurrent\\.CompletableFuture\\.(delayedExecutor|orTimeout|completeOnTimeout)",
+            "java\\.util\\.stream\\.(Gatherers\\.mapConcurrent|\\w+\\.parallel)|java\\.util\\.\\w+\\.parallelStream",
+            "org\\.posthouse\\.(wire\\.TrustedClock|jobs\\.Background)\\.system"));
+
+    /// The classes of simulated modules that may use the system's clock or threads, each with the reason.
+    private static final Map<String, String> OWN_CLOCK_OR_THREADS = Map.of();
 
     private static final Pattern IMPURE_TYPES = Pattern.compile("java\\.io\\.(File|RandomAccess|Print|Console).*"
             + "|java\\.nio\\.(file|channels)\\..*"
@@ -90,16 +120,18 @@ public class FloorsTest {
             Map.entry("com.google.re2j", List.of("sieve")),
             Map.entry("picocli", List.of("cli")));
 
-    /// @param floor -1 for what only tests
-    private record Row(int floor, boolean pure) {}
+    private static JavaClasses product;
+
+    /// @param floor the row's number; -1 for what only tests
+    private record Row(String folder, int floor, boolean pure) {}
 
     private static Map<String, Row> rows() {
-        Map<String, Row> rows = new TreeMap<>();
-        Pattern row = Pattern.compile("(?m)^\\| (\\d+|test) \\| (.+?) \\| (.+) \\|$");
+        Map<String, Row> rows = new LinkedHashMap<>();
+        Pattern row = Pattern.compile("(?m)^\\| `(\\w+)/` \\| (.+?) \\| (.+) \\|$");
         row.matcher(read("ARCHITECTURE.md")).results().forEach(cells -> {
-            int floor = cells.group(1).equals("test") ? -1 : Integer.parseInt(cells.group(1));
+            int floor = cells.group(1).equals("testing") ? -1 : rows.size();
             for (String module : cells.group(2).replace("`", "").split(", ")) {
-                rows.put(module, new Row(floor, cells.group(3).endsWith("; pure")));
+                rows.put(module, new Row(cells.group(1), floor, cells.group(3).endsWith("; pure")));
             }
         });
         return rows;
@@ -115,22 +147,66 @@ public class FloorsTest {
 
     @Test
     void theTableNamesEveryModule() {
-        assertThat(Pattern.compile("<module>(?:.+/)?(.+)</module>")
+        assertThat(Pattern.compile("<module>(.+)</module>")
                         .matcher(read("pom.xml"))
                         .results()
                         .map(found -> found.group(1)))
-                .containsExactlyInAnyOrderElementsOf(ROWS.keySet());
+                .containsExactlyInAnyOrderElementsOf(ROWS.keySet().stream().map(module -> ROWS.get(module).folder() + "/" + module).toList());
         assertThat(ROWS.keySet().stream().filter(module -> ROWS.get(module).pure()))
                 .contains("cluster", "mail", "support");
     }
 
+    /// With this, an import from an earlier row never goes to a higher folder.
     @Test
-    void everyModuleKeepsItsFloor() {
-        JavaClasses product = new ClassFileImporter()
+    void theRowsOfEachFolderStandTogether() {
+        assertThat(ROWS.values().stream().map(Row::folder))
+                .isSortedAccordingTo(Comparator.comparing(ROWS.values().stream().map(Row::folder).toList()::indexOf));
+    }
+
+    @BeforeAll
+    static void importProduct() {
+        product = new ClassFileImporter()
                 .withImportOption(new ImportOption.DoNotIncludeTests())
                 .importPackages("org.posthouse");
         assertThat(product.size()).as("classes found on the class path").isGreaterThan(100);
+    }
+
+    @AfterAll
+    static void releaseProduct() {
+        product = null;
+    }
+
+    @Test
+    void everyModuleKeepsItsFloor() {
         assertThat(violations(product)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @FieldSource("WITHOUT_CYCLES")
+    void packagesFormNoCycles(String module) {
+        SlicesRuleDefinition.slices().matching("org.posthouse.(**)").should().beFreeOfCycles()
+                .check(product.that(JavaClass.Predicates.resideInAPackage("org.posthouse." + module + "..")));
+    }
+
+    @Test
+    void theStoreAndTheMailFlowAreHandedTheirClocksAndThreads() {
+        Map<String, Set<String>> found = clocksAndThreads(product.stream()
+                .filter(type -> ROWS.containsKey(module(type.getPackageName())))
+                .filter(type -> SIMULATED.contains(ROWS.get(module(type.getPackageName())).folder())));
+        assertThat(found.keySet()).as("%s", found).containsExactlyInAnyOrderElementsOf(OWN_CLOCK_OR_THREADS.keySet());
+    }
+
+    /// Returns the calls of the system's clocks and threads, by the name of the file that makes them.
+    private static Map<String, Set<String>> clocksAndThreads(Stream<JavaClass> classes) {
+        Map<String, Set<String>> found = new TreeMap<>();
+        classes.flatMap(type -> type.getCodeUnitAccessesFromSelf().stream()).forEach(access -> {
+            String target = access.getTargetOwner().getName() + "." + access.getName();
+            if (CLOCKS_AND_THREADS.matcher(target).matches()) {
+                String file = access.getOriginOwner().getName().replaceAll(".*\\.|\\$.*", "");
+                found.computeIfAbsent(file, _ -> new TreeSet<>()).add(target);
+            }
+        });
+        return found;
     }
 
     @Test
@@ -142,6 +218,7 @@ public class FloorsTest {
                 .contains("calls java.lang.System.nanoTime")
                 .contains("calls java.util.Set.of")
                 .contains("org.bouncycastle is for [wire, link, directory, mailauth, jmap]");
+        assertThat(clocksAndThreads(samples.stream())).containsEntry("ImpureSample", Set.of("java.lang.System.nanoTime"));
     }
 
     private static List<String> violations(JavaClasses classes) {
