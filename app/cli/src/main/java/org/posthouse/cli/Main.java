@@ -138,11 +138,10 @@ public final class Main implements Runnable {
     }
 
     private static void add(CommandLine line, String name) {
-        COMMANDS.stream()
-                .filter(command -> name(command).equals(name))
-                .findFirst()
-                .ifPresent(line::addSubcommand);
-        OperationCatalog.topics(name).forEach(topic -> OperationCommand.addTopic(line, topic));
+        var plain = COMMANDS.stream().filter(command -> name(command).equals(name)).findFirst();
+        plain.ifPresent(line::addSubcommand);
+        var topics = plain.isPresent() ? OperationCatalog.builtInTopics(name) : OperationCatalog.topics(name);
+        topics.forEach(topic -> OperationCommand.addTopic(line, topic));
     }
 
     /// The words of the command that was given: `user add`.

@@ -1,5 +1,6 @@
 package org.posthouse.operations.catalog;
 
+import java.util.ServiceLoader;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -150,38 +151,43 @@ public final class OperationCatalog {
             RoleOperations.class,
             TokenOperations.class);
 
-    private static final Set<Class<?>> TOPICS = new CopyOnWriteArraySet<>(BUILT_IN);
-
     private OperationCatalog() {}
 
-    /// Adds the operations of a [Topic] class from another module to this process's command line, API and OpenAPI
-    /// description. Call it before the command line is built or a node starts.
-    public static void add(Class<?> topic) {
-        if (!topic.isAnnotationPresent(Topic.class)) {
-            throw new IllegalArgumentException(topic.getName() + " must be annotated with @Topic");
-        }
-        TOPICS.add(topic);
+    /// Marks a [Topic] class of another module, which names it as a provider of this service. Its first word must be
+    /// new: the class path is not searched for a built-in word, so that commands start quickly.
+    public interface Provided {}
+
+    private static Stream<Class<?>> provided() {
+        return ServiceLoader.load(Provided.class).stream().map(ServiceLoader.Provider::type);
     }
 
-    /// Undoes [#add], so that a test leaves no command behind.
-    public static void remove(Class<?> topic) {
-        TOPICS.remove(topic);
+    private static Stream<Class<?>> allTopics() {
+        return Stream.concat(BUILT_IN.stream(), provided());
     }
 
     /// The classes with a [Topic] that begins with this word, each before its subtopics.
     public static List<Class<?>> topics(String word) {
-        return TOPICS.stream()
-                .filter(topic -> firstWord(name(topic)).equals(word))
+        List<Class<?>> builtIn = builtInTopics(word);
+        return builtIn.isEmpty() ? beginningWith(word, provided()) : builtIn;
+    }
+
+    /// Returns the [#topics] of a word that is known to be built in.
+    public static List<Class<?>> builtInTopics(String word) {
+        return beginningWith(word, BUILT_IN.stream());
+    }
+
+    private static List<Class<?>> beginningWith(String word, Stream<Class<?>> topics) {
+        return topics.filter(topic -> firstWord(name(topic)).equals(word))
                 .sorted(Comparator.comparing(OperationCatalog::name))
                 .toList();
     }
 
     public static Stream<String> firstWords() {
-        return TOPICS.stream().map(topic -> firstWord(name(topic))).distinct();
+        return allTopics().map(topic -> firstWord(name(topic))).distinct();
     }
 
     public static Stream<Declaration> all() {
-        return TOPICS.stream().flatMap(OperationCatalog::of);
+        return allTopics().flatMap(OperationCatalog::of);
     }
 
     public static Stream<Declaration> of(Class<?> topic) {
