@@ -138,7 +138,8 @@ public final class Main implements Runnable {
     }
 
     private static void add(CommandLine line, String name) {
-        var plain = COMMANDS.stream().filter(command -> name(command).equals(name)).findFirst();
+        var plain =
+                COMMANDS.stream().filter(command -> name(command).equals(name)).findFirst();
         plain.ifPresent(line::addSubcommand);
         var topics = plain.isPresent() ? OperationCatalog.builtInTopics(name) : OperationCatalog.topics(name);
         topics.forEach(topic -> OperationCommand.addTopic(line, topic));

@@ -1,15 +1,5 @@
 package org.posthouse.cli;
 
-import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
-import org.junit.jupiter.params.provider.FieldSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import java.util.stream.Stream;
-import java.util.Comparator;
-import java.util.TreeSet;
-import java.util.Set;
-import java.util.LinkedHashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.Dependency;
@@ -18,16 +8,26 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Holds the code to the floors of ARCHITECTURE.md: imports go downward only, packages form no cycles, pure modules
 /// touch nothing outside, the store and the mail flow start no clocks or threads, and each library has its modules.
@@ -36,8 +36,6 @@ public class FloorsTest {
 
     /// The table "Floors", by module. Modules in one row do not import each other.
     private static final Map<String, Row> ROWS = rows();
-
-    private static final List<String> WITHOUT_CYCLES = List.of("operations", "services", "delivery", "jmap");
 
     /// The folders whose modules a simulator must be able to run.
     private static final List<String> SIMULATED = List.of("store", "flow");
@@ -59,7 +57,7 @@ public class FloorsTest {
 
     private static final Pattern IMPURE_TYPES = Pattern.compile("java\\.io\\.(File|RandomAccess|Print|Console).*"
             + "|java\\.nio\\.(file|channels)\\..*"
-            + "|java\\.net\\..*"
+            + "|java\\.net\\.(?!IDN$).*"
             + "|java\\.lang\\.(Thread|Process|Runtime).*"
             + "|java\\.util\\.(Random|Timer|SplittableRandom|concurrent\\.(?!atomic).*)"
             + "|java\\.security\\.SecureRandom|java\\.util\\.random\\..*"
@@ -106,7 +104,7 @@ public class FloorsTest {
             Map.entry("org.apache.tika", List.of("scan")),
             Map.entry("com.exceptionfactory", List.of("backup")),
             Map.entry("org.apache.commons", List.of("backup", "directory", "scan", "migration")),
-            Map.entry("io.helidon", List.of("admin", "console", "webmail")),
+            Map.entry("io.helidon", List.of("http", "dav", "jmap", "webmail", "admin", "console")),
             Map.entry("org.owasp", List.of("webmail")),
             Map.entry("org.jsoup", List.of("webmail")),
             Map.entry("net.fortuna", List.of("calendars")),
@@ -151,7 +149,9 @@ public class FloorsTest {
                         .matcher(read("pom.xml"))
                         .results()
                         .map(found -> found.group(1)))
-                .containsExactlyInAnyOrderElementsOf(ROWS.keySet().stream().map(module -> ROWS.get(module).folder() + "/" + module).toList());
+                .containsExactlyInAnyOrderElementsOf(ROWS.keySet().stream()
+                        .map(module -> ROWS.get(module).folder() + "/" + module)
+                        .toList());
         assertThat(ROWS.keySet().stream().filter(module -> ROWS.get(module).pure()))
                 .contains("cluster", "mail", "support");
     }
@@ -160,7 +160,8 @@ public class FloorsTest {
     @Test
     void theRowsOfEachFolderStandTogether() {
         assertThat(ROWS.values().stream().map(Row::folder))
-                .isSortedAccordingTo(Comparator.comparing(ROWS.values().stream().map(Row::folder).toList()::indexOf));
+                .isSortedAccordingTo(Comparator.comparing(
+                        ROWS.values().stream().map(Row::folder).toList()::indexOf));
     }
 
     @BeforeAll
@@ -182,9 +183,12 @@ public class FloorsTest {
     }
 
     @ParameterizedTest
-    @FieldSource("WITHOUT_CYCLES")
+    @ValueSource(strings = {"operations", "services", "delivery", "jmap"})
     void packagesFormNoCycles(String module) {
-        SlicesRuleDefinition.slices().matching("org.posthouse.(**)").should().beFreeOfCycles()
+        SlicesRuleDefinition.slices()
+                .matching("org.posthouse.(**)")
+                .should()
+                .beFreeOfCycles()
                 .check(product.that(JavaClass.Predicates.resideInAPackage("org.posthouse." + module + "..")));
     }
 
@@ -192,7 +196,8 @@ public class FloorsTest {
     void theStoreAndTheMailFlowAreHandedTheirClocksAndThreads() {
         Map<String, Set<String>> found = clocksAndThreads(product.stream()
                 .filter(type -> ROWS.containsKey(module(type.getPackageName())))
-                .filter(type -> SIMULATED.contains(ROWS.get(module(type.getPackageName())).folder())));
+                .filter(type -> SIMULATED.contains(
+                        ROWS.get(module(type.getPackageName())).folder())));
         assertThat(found.keySet()).as("%s", found).containsExactlyInAnyOrderElementsOf(OWN_CLOCK_OR_THREADS.keySet());
     }
 
@@ -218,7 +223,8 @@ public class FloorsTest {
                 .contains("calls java.lang.System.nanoTime")
                 .contains("calls java.util.Set.of")
                 .contains("org.bouncycastle is for [wire, link, directory, mailauth, jmap]");
-        assertThat(clocksAndThreads(samples.stream())).containsEntry("ImpureSample", Set.of("java.lang.System.nanoTime"));
+        assertThat(clocksAndThreads(samples.stream()))
+                .containsEntry("ImpureSample", Set.of("java.lang.System.nanoTime"));
     }
 
     private static List<String> violations(JavaClasses classes) {

@@ -24,7 +24,9 @@ import org.posthouse.app.NodeProcess;
 import org.posthouse.calls.Calls;
 import org.posthouse.cli.postmarks.Postmarks;
 import org.posthouse.cli.postmarks.Postmarks.Postmark;
+import org.posthouse.cluster.change.Command.AddUser;
 import org.posthouse.frontend.FrontEnd;
+import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.SampleCluster;
@@ -32,8 +34,6 @@ import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.SmtpClient;
 import org.posthouse.testkit.Wait;
 import org.posthouse.wire.JsonMappers;
-import org.posthouse.cluster.change.Command.AddUser;
-import org.posthouse.operations.client.Accounts;
 
 /// A feature that knows nothing of failovers, moves or backups, [Postmarks], survives all three.
 @Timeout(300)
@@ -51,7 +51,8 @@ class NewFeatureTest {
     @BeforeEach
     void start() throws IOException {
         int base = FreePorts.base(
-                List.of("127.0.0.1", "127.0.0.11", "127.0.0.12", "127.0.0.13"), List.of(25, 143, 443, 587, 800, 801, 993));
+                List.of("127.0.0.1", "127.0.0.11", "127.0.0.12", "127.0.0.13"),
+                List.of(25, 143, 443, 587, 800, 801, 993));
         cluster = ClusterFolder.create(
                 folder.resolve("data"), new SampleCluster("sample", UUID.randomUUID(), 0, base, 3, 2, 1, 1, List.of()));
         for (String name : cluster.sample().nodeNames()) {
@@ -67,7 +68,8 @@ class NewFeatureTest {
 
     @AfterEach
     void stop() {
-        try (FrontEnd _ = frontEnd; ClusterControl _ = control) {
+        try (FrontEnd _ = frontEnd;
+                ClusterControl _ = control) {
             nodes.values().forEach(NodeAgent::close);
         }
     }
@@ -98,10 +100,12 @@ class NewFeatureTest {
 
     /// Sends Ann a message, and returns its postmark once the owner's tick has signed it.
     private Postmark deliver(String sender) throws IOException {
-        InetSocketAddress port = new InetSocketAddress("127.0.0.1", cluster.sample().ports("f1").smtp());
+        InetSocketAddress port =
+                new InetSocketAddress("127.0.0.1", cluster.sample().ports("f1").smtp());
         Wait.until("the mail of " + sender + " is accepted", () -> {
             try (SmtpClient client = SmtpClient.connect(SmtpClient.Protocol.SMTP, port, Wait.PATIENCE)) {
-                return client.deliver(sender, ANN, "Subject: hello\r\n\r\nhello\r\n".getBytes(US_ASCII)).positive();
+                return client.deliver(sender, ANN, "Subject: hello\r\n\r\nhello\r\n".getBytes(US_ASCII))
+                        .positive();
             }
         });
         Wait.until("the postmark is signed", () -> signed(sender).isPresent());
@@ -109,7 +113,9 @@ class NewFeatureTest {
     }
 
     private Optional<Postmark> signed(String sender) throws IOException {
-        return postmarks().stream().filter(each -> each.sender().equals(sender) && !each.signedBy().isEmpty()).findFirst();
+        return postmarks().stream()
+                .filter(each -> each.sender().equals(sender) && !each.signedBy().isEmpty())
+                .findFirst();
     }
 
     private List<Postmark> postmarks() throws IOException {
@@ -122,7 +128,8 @@ class NewFeatureTest {
         ClassLoader before = thread.getContextClassLoader();
         try (var withFeature = new URLClassLoader(new URL[] {getClass().getResource("/postmarks/")}, before)) {
             thread.setContextClassLoader(withFeature);
-            return Typed.on(Main.commandLineFor(command.split(" ")[0]), cluster.dir(), command).done();
+            return Typed.on(Main.commandLineFor(command.split(" ")[0]), cluster.dir(), command)
+                    .done();
         } finally {
             thread.setContextClassLoader(before);
         }

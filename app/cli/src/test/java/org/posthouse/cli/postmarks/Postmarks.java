@@ -1,6 +1,5 @@
 package org.posthouse.cli.postmarks;
 
-import org.posthouse.operations.catalog.OperationCatalog;
 import static org.posthouse.admin.Permission.MANAGE_PEOPLE;
 import static org.posthouse.admin.Permission.VIEW_PEOPLE;
 import static org.posthouse.operations.Op.Trait.CHANGE;
@@ -29,6 +28,7 @@ import org.posthouse.operations.Invocation;
 import org.posthouse.operations.Op;
 import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Topic;
+import org.posthouse.operations.catalog.OperationCatalog;
 
 /// A made-up feature with one part of each kind: every delivery leaves a postmark, which a tick then signs.
 /// docs/design/features.md points here for an example.
@@ -42,7 +42,8 @@ public record Postmarks(LocalNode node) implements DeliveryFeature {
             .toUser(user -> user)
             .mayRepeat();
 
-    private static final LinkCall<String, Void> CLEAR = LinkCall.of("postmarks-clear", RequestCodec.field("user"), Codec.NONE)
+    private static final LinkCall<String, Void> CLEAR = LinkCall.of(
+                    "postmarks-clear", RequestCodec.field("user"), Codec.NONE)
             .from(LinkServices::nodesAndFullOperators)
             .toUser(user -> user)
             .mayRepeat();
@@ -68,7 +69,10 @@ public record Postmarks(LocalNode node) implements DeliveryFeature {
     @Override
     public List<Offer> calls() {
         return List.of(
-                OwnerCalls.answer(node, LIST, (owned, user) -> POSTMARKS.in(owned.store(), user).all().toList()),
+                OwnerCalls.answer(
+                        node,
+                        LIST,
+                        (owned, user) -> POSTMARKS.in(owned.store(), user).all().toList()),
                 OwnerCalls.answer(node, CLEAR, (owned, user) -> {
                     Records<Postmark> postmarks = POSTMARKS.in(owned.store(), user);
                     postmarks.remove(postmarks.keys(""));
@@ -88,9 +92,11 @@ public record Postmarks(LocalNode node) implements DeliveryFeature {
     private void sign() {
         node.image().directory().users().values().forEach(user -> node.store(user.virtualServer())
                 .map(store -> POSTMARKS.in(store, user.address()))
-                .ifPresent(postmarks -> postmarks.entries("")
+                .ifPresent(postmarks -> postmarks
+                        .entries("")
                         .filter(each -> each.getValue().signedBy().isEmpty())
-                        .forEach(each -> postmarks.put(each.getKey(), new Postmark(each.getValue().sender(), node.name())))));
+                        .forEach(each -> postmarks.put(
+                                each.getKey(), new Postmark(each.getValue().sender(), node.name())))));
     }
 
     @Topic(name = "postmarks", help = "Who has written to a user.")

@@ -1,11 +1,9 @@
 package org.posthouse.operations.catalog;
 
-import java.util.ServiceLoader;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import org.posthouse.operations.Declaration;
 import org.posthouse.operations.Op;
