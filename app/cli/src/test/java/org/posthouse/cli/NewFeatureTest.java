@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -100,8 +101,8 @@ class NewFeatureTest {
 
     /// Sends Ann a message, and returns its postmark once the owner's tick has signed it.
     private Postmark deliver(String sender) throws IOException {
-        InetSocketAddress port =
-                new InetSocketAddress("127.0.0.1", cluster.sample().ports("f1").smtp());
+        InetSocketAddress port = new InetSocketAddress(
+                InetAddress.getLoopbackAddress(), cluster.sample().ports("f1").smtp());
         Wait.until("the mail of " + sender + " is accepted", () -> {
             try (SmtpClient client = SmtpClient.connect(SmtpClient.Protocol.SMTP, port, Wait.PATIENCE)) {
                 return client.deliver(sender, ANN, "Subject: hello\r\n\r\nhello\r\n".getBytes(US_ASCII))
