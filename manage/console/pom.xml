@@ -7,6 +7,7 @@
     <dependency><groupId>org.posthouse</groupId><artifactId>wire</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>admin</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>agent</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>operations</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>quarantine</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>transport</artifactId></dependency>
     <dependency><groupId>io.helidon.webserver</groupId><artifactId>helidon-webserver</artifactId></dependency>

@@ -1,9 +1,10 @@
 @import java.util.List
+@import org.posthouse.operations.OperationRequest
 @param PageFrame frame
 @param Paged<?> page
 @param String columns
 @param gg.jte.Content rows
-@param String operation
+@param Class<? extends OperationRequest<?>> operation
 @param String adding
 @param gg.jte.Content fields
 @param String path = "/do"

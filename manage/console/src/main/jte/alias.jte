@@ -1,5 +1,6 @@
 @import java.util.Map
 @import org.posthouse.cluster.directory.DirectoryImage
+@import org.posthouse.operations.people.AliasOperations
 @param PageFrame frame
 @param DirectoryImage.Alias alias
 @template.layout(frame = frame, title = Text.address(alias.address()),
@@ -7,7 +8,7 @@
   <a class="button quiet" href="/addresses">Cancel</a>
 `, body = @`
   <div class="card">
-    @template.action(frame = frame, operation = "alias set", with = Map.of("alias", alias.address()), then = "/addresses", submit = "Save", look = null, body = @`
+    @template.action(frame = frame, operation = AliasOperations.Replace.class, with = Map.of("alias", alias.address()), then = "/addresses", submit = "Save", look = null, body = @`
       @template.targetsField(alias.targets())
     `)
   </div>

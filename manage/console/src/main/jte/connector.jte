@@ -1,6 +1,7 @@
 @import java.util.Map
 @import java.util.Optional
 @import org.posthouse.cluster.flow.Connector
+@import org.posthouse.operations.flow.ConnectorOperations
 @param PageFrame frame
 @param Connector connector
 @param Map<String, String> kept
@@ -8,7 +9,7 @@
   <a class="button quiet" href="/flow/connectors">Cancel</a>
 `, body = @`
   <div class="card">
-    @template.action(frame = frame, operation = "connector add", with = kept, then = "/flow/connectors", submit = "Save", look = null, body = @`
+    @template.action(frame = frame, operation = ConnectorOperations.Add.class, with = kept, then = "/flow/connectors", submit = "Save", look = null, body = @`
       @template.connectorFields(Optional.of(connector))
     `)
   </div>

@@ -1,9 +1,11 @@
+@import static org.posthouse.admin.Permission.MANAGE_CLUSTER
+@import static org.posthouse.admin.Permission.VIEW_CLUSTER
 @import java.util.Map
 @import java.util.Optional
 @import org.posthouse.cluster.directory.DirectoryImage
+@import org.posthouse.operations.flow.DomainOperations
+@import org.posthouse.operations.flow.FooterOperations
 @import org.posthouse.transport.DomainFooter
-@import static org.posthouse.admin.Permission.MANAGE_CLUSTER
-@import static org.posthouse.admin.Permission.VIEW_CLUSTER
 @param PageFrame frame
 @param DirectoryImage.Domain domain
 @param Optional<DomainFooter> footer
@@ -12,20 +14,20 @@
   @if(frame.may(MANAGE_CLUSTER))
     <div class="columns">
       @template.part.card(title = "Postmaster", lead = "Gets the mail for postmaster@ and abuse@.", body = @`
-        @template.action(frame = frame, operation = "domain prop", path = "/addresses/domain",
+        @template.action(frame = frame, operation = DomainOperations.Prop.class, path = "/addresses/domain",
             with = Map.of("domain", domain.name(), "property", "postmaster"), submit = "Set the postmaster", body = @`
           @template.part.field(label = "Address", name = "value", value = domain.postmaster(), required = false, hint = "Leave it empty for the first user.")
         `)
       `)
       @template.part.card(title = "Domain alias", lead = "Each address of another domain also works in this one.", body = @`
-        @template.action(frame = frame, operation = "domain prop", path = "/addresses/domain",
+        @template.action(frame = frame, operation = DomainOperations.Prop.class, path = "/addresses/domain",
             with = Map.of("domain", domain.name(), "property", "alias-of"), submit = "Set the alias", body = @`
           @template.part.field(label = "Alias of", name = "value", value = domain.aliasOf(), required = false, hint = "Leave it empty for none.")
         `)
       `)
     </div>
     @template.part.card(title = "Footer", lead = "Added to outgoing mail, unless that is signed or encrypted.", body = @`
-      @template.action(frame = frame, operation = "footer set", with = which, submit = "Set the footer", body = @`
+      @template.action(frame = frame, operation = FooterOperations.Replace.class, with = which, submit = "Set the footer", body = @`
         <div class="columns">
           @template.part.textarea(label = "Text", name = "text", value = footer.map(DomainFooter::text).orElse(""), code = true, required = false,
               hint = "Leave it empty to derive it from the HTML.")
@@ -34,7 +36,7 @@
         </div>
       `)
       @if(footer.isPresent())
-        @template.action(frame = frame, operation = "footer remove", with = which, submit = "Remove the footer", look = "danger",
+        @template.action(frame = frame, operation = FooterOperations.Remove.class, with = which, submit = "Remove the footer", look = "danger",
             confirm = "Remove the footer of " + domain.name() + "?")
       @endif
     `)

@@ -3,9 +3,11 @@
 @import java.util.stream.Collectors
 @import java.util.stream.IntStream
 @import org.posthouse.cluster.directory.DirectoryImage
+@import org.posthouse.services.checks.DnsFinding
+@import org.posthouse.services.checks.ZoneRecords
 @param PageFrame frame
 @param DirectoryImage.Domain domain
-@param List<DnsPages.Section> sections
+@param List<ZoneRecords.Section> sections
 @param Optional<DnsPages.Check> check
 <%-- The form sends itself when the page has loaded. Only the verdict and the findings are taken from the answer. --%>
 !{String findings = IntStream.range(0, sections.size()).mapToObj(n -> "#found-" + n).collect(Collectors.joining(","));}
@@ -28,7 +30,7 @@
     <input type="hidden" name="check" value="true">
     @template.part.field(label = "Name server, if not the cluster’s own", name = "name-server", required = false)
     <button type="submit">Check again</button>
-    @template.part.copy(text = sections.stream().filter(section -> !section.optional()).map(DnsPages.Section::text).collect(Collectors.joining("\n")),
+    @template.part.copy(text = sections.stream().filter(section -> !section.optional()).map(ZoneRecords.Section::text).collect(Collectors.joining("\n")),
         label = "Copy required records as a zone file")
     <small>Many providers add ${domain.name()} to a name themselves, and have a field of its own for the priority before an MX host.</small>
   </form>
@@ -36,8 +38,8 @@
     !{var section = sections.get(n);}
     <section class="card dns">
       <h2>${section.name()} @if(section.optional())@template.part.badge("optional")@endif</h2>
-      <p class="muted notes">@template.part.prose(Text.sentence(section.explanation()))</p>
-      @if(!section.file().isEmpty())<pre>${section.file()}</pre>@endif
+      <p class="muted notes">@template.part.prose(Text.sentence(DnsPages.explanation(section)))</p>
+      @if(!DnsPages.file(section).isEmpty())<pre>${DnsPages.file(section)}</pre>@endif
       @if(!section.entries().isEmpty())
         @template.part.table(columns = "Type|Name|Value", rows = @`
           @for(var entry : section.entries())
@@ -52,7 +54,7 @@
       <div id="found-${n}">
         @for(var finding : check.map(found -> found.of(section)).orElse(List.of()))
           <div class="checked">
-            @template.part.badge(finding.state().equals("optional") ? "not set" : finding.state(), finding.tone().css())
+            @template.part.badge(finding.state().equals(DnsFinding.State.OPTIONAL) ? "not set" : finding.state().text(), DnsPages.tone(finding).css())
             <div>${finding.record()} ${finding.name()}: ${finding.found()} <small>${finding.effect()}</small></div>
           </div>
         @endfor

@@ -1,12 +1,13 @@
 @import java.util.ArrayList
 @import java.util.List
 @import org.posthouse.cluster.directory.DirectoryImage
+@import org.posthouse.operations.flow.DomainDnsOperations
 @param PageFrame frame
 @param DirectoryImage.Domain domain
 @param gg.jte.Content body
 !{String query = Text.url("", "name", domain.name());}
 !{List<String> tabs = new ArrayList<>(List.of("/addresses/domain" + query, "Domain"));}
-@if(frame.offers("domain dns"))!{tabs.addAll(List.of(DnsPages.PATH + query, "DNS"));}@endif
+@if(frame.offers(DomainDnsOperations.Dns.class))!{tabs.addAll(List.of(DnsPages.PATH + query, "DNS"));}@endif
 @if(domain.aliasOf().isEmpty())!{tabs.addAll(List.of("/addresses/domain/senders" + query, "Senders"));}@endif
 @template.layout(frame = frame, title = Text.address(domain.name()),
     lead = domain.aliasOf().isEmpty() ? "" : "An alias of " + Text.address(domain.aliasOf()) + ".", body = @`

@@ -1,5 +1,6 @@
 @import java.util.Map
 @import org.posthouse.agent.StatusReport.FrontEndStatus
+@import org.posthouse.operations.cluster.FrontEndOperations
 @param PageFrame frame
 @param Snapshot cluster
 @param FrontEndStatus it
@@ -17,7 +18,7 @@
     @else
       <p>Still open: ${String.join(", ", others)}.@if(!it.holds().isEmpty()) ${it.name()} hands over ${String.join(", ", it.holds())}.@endif</p>
     @endif
-    @template.action(frame = frame, operation = "front-end drain", with = Map.of("name", it.name(), "wait", "false"),
+    @template.action(frame = frame, operation = FrontEndOperations.Drain.class, with = Map.of("name", it.name(), "wait", "false"),
         submit = "Drain " + it.name(), look = others.isEmpty() ? "danger" : null, then = "/front-ends", body = @`
       @template.part.field(label = "Grace period in seconds", name = "after", type = "number", value = "600")
     `)

@@ -1,4 +1,5 @@
 @import java.util.Map
+@import org.posthouse.operations.cluster.FrontEndOperations
 @param PageFrame frame
 @param Snapshot cluster
 @template.layout(frame = frame, title = "Front ends", lead = "They hold the clients’ connections, also through a failover.", live = true, body = @`
@@ -23,8 +24,8 @@
           </td>
           <td><div class="actions">
             @if(frontEnd.drained())
-              @template.action(frame = frame, operation = "front-end resume", with = Map.of("name", frontEnd.name(), "wait", "false"), submit = "Resume")
-            @elseif(frame.offers("front-end drain"))
+              @template.action(frame = frame, operation = FrontEndOperations.Resume.class, with = Map.of("name", frontEnd.name(), "wait", "false"), submit = "Resume")
+            @elseif(frame.offers(FrontEndOperations.Drain.class))
               <a class="button quiet" href="/front-ends/${frontEnd.name()}/drain" aria-label="Drain ${frontEnd.name()}">Drain…</a>
             @endif
           </div></td>

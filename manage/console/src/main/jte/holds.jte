@@ -1,6 +1,7 @@
 @import java.util.Map
+@import org.posthouse.operations.store.HoldOperations
 @param PageFrame frame
-@param Paged<HoldPages.Row> page
+@param Paged<HoldOperations.HeldUser> page
 @param String problem
 @template.layout(frame = frame, title = "Legal holds", lead = "All mail of these users is preserved, whoever deletes it. They are not told.", body = @`
   @template.part.problem(problem)
@@ -16,7 +17,7 @@
       @for(var hold : page.rows())
         <tr>
           <td>
-            <a href="${Text.url("/search", "whose", hold.name())}">${Text.address(hold.user())}</a>
+            <a href="${Text.url("/search", "whose", HoldPages.name(hold))}">${Text.address(hold.user())}</a>
             @if(hold.removed())@template.state("removed")@endif
             <small>${hold.reason()}</small>
           </td>
@@ -25,12 +26,12 @@
             @if(hold.endsSeconds() > 0)<small>ends ${frame.dateAndTime(hold.endsSeconds() * 1000)}</small>@endif
           </td>
           <td><time>${frame.time(hold.sinceSeconds() * 1000)}</time> <small>by ${hold.by()}</small></td>
-          <td>${hold.preserved()}</td>
+          <td>${HoldPages.preserved(hold)}</td>
           <td><div class="actions">
             @if(hold.endsSeconds() > 0)
-              @template.action(frame = frame, operation = "hold add", with = Map.of("user", hold.name()), submit = "Keep the hold")
+              @template.action(frame = frame, operation = HoldOperations.Add.class, with = Map.of("user", HoldPages.name(hold)), submit = "Keep the hold")
             @endif
-            <a class="button quiet" href="${Text.url("/holds/release", "user", hold.name())}">${hold.endsSeconds() > 0 ? "End now…" : "Release…"}</a>
+            <a class="button quiet" href="${Text.url("/holds/release", "user", HoldPages.name(hold))}">${hold.endsSeconds() > 0 ? "End now…" : "Release…"}</a>
           </div></td>
         </tr>
       @endfor

@@ -1,5 +1,6 @@
+@import org.posthouse.operations.store.MailOperations
 @param PageFrame frame
-@param MailSearchPages.Found found
+@param MailOperations.Found found
 @param String verb
 @param gg.jte.Content action
 @if(!found.skipped().isEmpty())<p class="note warn">Left out, because they may do more than you: ${String.join(", ", found.skipped())}.</p>@endif
@@ -13,7 +14,7 @@
       @for(var message : found.messages())
         <tr>
           <td>
-            <a href="${Text.url("/search/message", "user", message.user(), "id", message.id())}">${message.title()}</a>
+            <a href="${Text.url("/search/message", "user", message.user(), "id", message.id())}">${MailSearchPages.title(message)}</a>
             <small>from ${message.from()}</small>
           </td>
           <td class="wide">${Text.address(message.user())} @if(message.held())@template.state("held")@endif <small>${message.folder()}</small></td>

@@ -1,8 +1,9 @@
 @import java.util.Map
+@import org.posthouse.operations.store.MailOperations
 @param PageFrame frame
-@param MailSearchPages.Source shown
+@param MailOperations.Source shown
 !{var message = shown.message();}
-@template.layout(frame = frame, title = message.title(), actions = @`
+@template.layout(frame = frame, title = MailSearchPages.title(message), actions = @`
   <a class="button quiet" href="${Text.url("/search/message.eml", "user", message.user(), "id", message.id())}">Download</a>
   @if(!message.held())
     @template.part.form(action = "/search/remove", submit = "Remove…", look = "danger", body = @`
@@ -19,5 +20,5 @@
       <dt>Size</dt><dd>${Text.bytes(message.size())}</dd>
     </dl>
   </div>
-  @template.part.card(title = "Source", lead = shown.cut() ? "This is its beginning. The download has all of it." : "", body = @`<pre>${shown.source()}</pre>`)
+  @template.part.card(title = "Source", lead = message.size() > 64 << 10 ? "This is its beginning. The download has all of it." : "", body = @`<pre>${shown.source()}</pre>`)
 `)

@@ -1,4 +1,5 @@
 @import java.util.Map
+@import org.posthouse.operations.store.MailOperations
 @param PageFrame frame
 @param Map<String, String> form
 @param FormTask task
@@ -14,7 +15,7 @@
     </dl>
   </div>
   @template.formTask(frame = frame, task = task, doing = "Counting", body = @`
-    !{var found = task.as(MailSearchPages.Found.class);}
+    !{var found = task.as(MailOperations.Found.class);}
     @template.mailMatches(frame = frame, found = found, verb = "would be removed", action = @`
       @if(task.complete())
         @template.part.form(action = "/search/removals", submit = "Remove " + Text.count(found.count(), "message"), look = "danger",

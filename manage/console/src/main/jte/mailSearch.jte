@@ -1,5 +1,6 @@
 @import java.util.List
 @import java.util.Map
+@import org.posthouse.operations.store.MailOperations
 @param PageFrame frame
 @param Map<String, String> form
 @param FormTask task
@@ -31,7 +32,7 @@
     `)
   </div>
   @template.formTask(frame = frame, task = task, doing = "Searching", body = @`
-    @template.mailMatches(frame = frame, found = task.as(MailSearchPages.Found.class), verb = "found", action = @`
+    @template.mailMatches(frame = frame, found = task.as(MailOperations.Found.class), verb = "found", action = @`
       @if(!conditions.isEmpty())
         @template.part.form(action = "/search/remove", submit = "Remove these…", look = "danger", body = @`@template.part.hidden(form)`)
       @endif

@@ -2,14 +2,15 @@
 @import org.posthouse.agent.StatusReport.NodeStatus
 @import org.posthouse.cluster.NodeDuty
 @import org.posthouse.cluster.NodeState
+@import org.posthouse.operations.cluster.NodeOperations
 @param PageFrame frame
 @param Snapshot cluster
 @param NodeStatus it
 !{var owned = cluster.ownedBy(it.name());}
 @template.layout(frame = frame, title = it.name(), lead = (it.witness() ? "Witness at " : "Node at ") + it.address(), live = true, actions = @`
   @if(it.duty() != NodeDuty.ACTIVE)
-    @template.action(frame = frame, operation = "node resume", with = Map.of("name", it.name()), submit = "Resume", look = null)
-  @elseif(!it.witness() && frame.offers("node drain"))
+    @template.action(frame = frame, operation = NodeOperations.Resume.class, with = Map.of("name", it.name()), submit = "Resume", look = null)
+  @elseif(!it.witness() && frame.offers(NodeOperations.Drain.class))
     <a class="button" href="/nodes/${it.name()}/drain">Drain…</a>
   @endif
 `, body = @`

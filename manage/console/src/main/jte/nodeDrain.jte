@@ -1,5 +1,6 @@
 @import java.util.Map
 @import org.posthouse.agent.StatusReport.NodeStatus
+@import org.posthouse.operations.cluster.NodeOperations
 @param PageFrame frame
 @param Snapshot cluster
 @param NodeStatus it
@@ -15,7 +16,7 @@
         @if(server.heir().equals(it.name()))${server.name()} will need another heir.@endif
       @endfor
     </p>
-    @template.action(frame = frame, operation = "node drain", with = Map.of("name", it.name(), "wait", "false"),
+    @template.action(frame = frame, operation = NodeOperations.Drain.class, with = Map.of("name", it.name(), "wait", "false"),
         submit = "Drain " + it.name(), look = null, then = "/nodes/" + it.name())
   `)
 `)

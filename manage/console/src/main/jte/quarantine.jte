@@ -2,8 +2,9 @@
 @import java.util.List
 @import java.util.Map
 @import org.posthouse.admin.Permission
-@import org.posthouse.quarantine.Listed
 @import org.posthouse.cluster.ClusterImage
+@import org.posthouse.operations.store.QuarantineOperations
+@import org.posthouse.quarantine.Listed
 @param PageFrame frame
 @param ClusterImage image
 @param JsonNode filter
@@ -32,11 +33,11 @@
             <td>@template.state(message.kind()) <small>${message.reason()}</small></td>
             <td><div class="actions">
               @if(!harmful || frame.may(Permission.READ_MAIL))
-                @template.action(frame = frame, operation = "quarantine release", submit = "Release",
+                @template.action(frame = frame, operation = QuarantineOperations.Release.class, submit = "Release",
                     with = Map.of("id", message.id(), "virtual-server", message.virtualServer(), "force", harmful ? "true" : ""),
                     confirm = harmful ? "This message may do harm: " + message.reason() + ". Deliver it all the same?" : null)
               @endif
-              @template.action(frame = frame, operation = "quarantine delete", submit = "Delete", look = "danger",
+              @template.action(frame = frame, operation = QuarantineOperations.Delete.class, submit = "Delete", look = "danger",
                   with = Map.of("id", message.id(), "virtual-server", message.virtualServer()), confirm = "Delete this message for good?")
             </div></td>
           </tr>

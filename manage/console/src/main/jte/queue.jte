@@ -1,14 +1,15 @@
 @import com.fasterxml.jackson.databind.JsonNode
 @import java.util.List
 @import java.util.Map
-@import org.posthouse.transport.QueueView
 @import org.posthouse.cluster.ClusterImage
+@import org.posthouse.operations.flow.QueueOperations
+@import org.posthouse.transport.QueueView
 @param PageFrame frame
 @param ClusterImage image
 @param JsonNode filter
 @param List<QueueView.Message> messages
 @template.layout(frame = frame, title = "Queue", lead = "Mail that waits to leave, oldest first.", actions = @`
-  @template.action(frame = frame, operation = "queue retry", submit = "Retry all now")
+  @template.action(frame = frame, operation = QueueOperations.Retry.class, submit = "Retry all now")
 `, body = @`
   <div class="card">
     @template.part.search(path = "/queue", body = @`
@@ -40,14 +41,14 @@
             </td>
             <td><div class="actions">
               @if(message.held())
-                @template.action(frame = frame, operation = "queue release", with = id, submit = "Release")
+                @template.action(frame = frame, operation = QueueOperations.Release.class, with = id, submit = "Release")
               @else
-                @template.action(frame = frame, operation = "queue retry", with = id, submit = "Retry")
-                @template.action(frame = frame, operation = "queue hold", with = id, submit = "Hold")
+                @template.action(frame = frame, operation = QueueOperations.Retry.class, with = id, submit = "Retry")
+                @template.action(frame = frame, operation = QueueOperations.Hold.class, with = id, submit = "Hold")
               @endif
-              @template.action(frame = frame, operation = "queue bounce", with = id, submit = "Bounce",
+              @template.action(frame = frame, operation = QueueOperations.Bounce.class, with = id, submit = "Bounce",
                   confirm = "Give up the message to " + to + ", and tell its sender?")
-              @template.action(frame = frame, operation = "queue delete", with = id, submit = "Delete", look = "danger",
+              @template.action(frame = frame, operation = QueueOperations.Delete.class, with = id, submit = "Delete", look = "danger",
                   confirm = "Delete the message to " + to + "? Nobody is told.")
             </div></td>
           </tr>

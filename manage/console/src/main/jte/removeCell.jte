@@ -1,6 +1,7 @@
 @import java.util.Map
+@import org.posthouse.operations.OperationRequest
 @param PageFrame frame
-@param String operation
+@param Class<? extends OperationRequest<?>> operation
 @param Map<String, String> with
 @param String what
 @param gg.jte.Content before = null

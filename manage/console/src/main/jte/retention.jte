@@ -1,10 +1,11 @@
-@import java.util.Map
 @import static org.posthouse.admin.Permission.MANAGE_CLUSTER
 @import static org.posthouse.admin.Permission.MANAGE_PEOPLE
+@import java.util.Map
+@import org.posthouse.operations.store.RetentionOperations
 @param PageFrame frame
-@param Paged<RetentionPages.Row> page
+@param Paged<RetentionOperations.ListedRule> page
 @template.layout(frame = frame, title = "Retention", lead = "How long mail stays in a folder, counted from when it got there.", body = @`
-  @if(frame.offers("retention set"))
+  @if(frame.offers(RetentionOperations.SetRule.class))
     <details class="card">
       <summary>Set a rule</summary>
       @template.retentionForm(frame, Map.of())
@@ -14,13 +15,13 @@
     @template.part.table(columns = "For|Folder|Delete after|Actions", rows = @`
       @for(var rule : page.rows())
         <tr>
-          <td>${rule.scope().isEmpty() ? "everybody" : Text.address(rule.domain() + rule.user())}</td>
+          <td>${RetentionPages.scope(rule).isEmpty() ? "everybody" : Text.address(rule.domain() + rule.user())}</td>
           <td>${rule.folder().equals("*") ? "all folders" : rule.folder()}</td>
           <td>${rule.days() == 0 ? "never" : Text.count(rule.days(), "day")}</td>
           <td><div class="actions">
-            @if(frame.may(rule.scope().isEmpty() ? MANAGE_CLUSTER : MANAGE_PEOPLE))
+            @if(frame.may(RetentionPages.scope(rule).isEmpty() ? MANAGE_CLUSTER : MANAGE_PEOPLE))
               @template.part.form(action = "/retention/remove", submit = "Remove…", look = "quiet", body = @`
-                @template.part.hidden(Map.of("for", rule.scope(), "folder", rule.folder()))
+                @template.part.hidden(Map.of("for", RetentionPages.scope(rule), "folder", rule.folder()))
               `)
             @endif
           </div></td>
@@ -28,7 +29,7 @@
       @endfor
     `)
   `)
-  @if(page.total() > 0 && frame.offers("retention preview"))
+  @if(page.total() > 0 && frame.offers(RetentionOperations.Preview.class))
     @template.part.card(title = "What will be deleted", lead = "A user’s rule overrides the domain’s, and that the one for everybody.", body = @`
       @template.part.form(action = "/retention/preview", submit = "Preview", look = "quiet", body = @`
         @template.part.field(label = "Days ahead", name = "days", type = "number", value = "7")

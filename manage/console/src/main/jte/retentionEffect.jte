@@ -1,4 +1,5 @@
 @import java.util.Map
+@import org.posthouse.operations.store.RetentionOperations
 @param PageFrame frame
 @param String verb
 @param Map<String, String> form
@@ -14,7 +15,7 @@
   <a class="button quiet" href="/retention">Back to the rules</a>
 `, body = @`
   @template.formTask(frame = frame, task = task, doing = form.get("yes").isEmpty() ? "Counting" : "Saving", body = @`
-    !{var effect = task.as(RetentionPages.Effect.class);}
+    !{var effect = task.as(RetentionOperations.Effect.class);}
     !{String summary = effect.messages() == 0 ? "No mail is old enough to be deleted"
         : Text.mail(effect.messages(), effect.bytes(), effect.users()) + (effect.applied() ? " will be deleted within minutes" : " would be deleted");}
     @if(effect.applied())<p class="note good" role="status">The change is saved.</p>@endif

@@ -1,10 +1,11 @@
+@import static org.posthouse.admin.Permission.MANAGE_CLUSTER
 @import java.util.List
 @import java.util.Map
 @import org.posthouse.cluster.ClusterImage
-@import static org.posthouse.admin.Permission.MANAGE_CLUSTER
+@import org.posthouse.operations.flow.SieveOperations
 @param PageFrame frame
 @param ClusterImage image
-@param List<RulePages.Script> scripts
+@param List<SieveOperations.Listed> scripts
 @template.flowLayout(frame = frame, about = "Sieve scripts that run before and after each user’s own. They apply once saved.", body = @`
   @if(frame.may(MANAGE_CLUSTER))
     @template.scriptAdd(frame = frame, fields = @`
@@ -25,12 +26,12 @@
       @for(var script : scripts)
         <tr>
           <td>${script.name()}</td>
-          <td>${script.stage()}</td>
+          <td>${RulePages.stage(script)}</td>
           <td>${Text.bytes(script.size())}</td>
           <td><div class="actions">
             @if(frame.may(MANAGE_CLUSTER))
               <a class="button quiet" href="${Text.url("/flow/script", "owner", script.owner(), "name", script.name())}">Edit…</a>
-              @template.action(frame = frame, operation = "sieve delete", with = Map.of("owner", script.owner(), "name", script.name()),
+              @template.action(frame = frame, operation = SieveOperations.Delete.class, with = Map.of("owner", script.owner(), "name", script.name()),
                   submit = "Delete", look = "danger", confirm = "Delete the script " + script.name() + "?")
             @endif
           </div></td>

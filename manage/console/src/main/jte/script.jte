@@ -1,4 +1,5 @@
 @import java.util.Map
+@import org.posthouse.operations.flow.SieveOperations
 @param PageFrame frame
 @param String owner
 @param String name
@@ -8,7 +9,7 @@
   <a class="button quiet" href="${back}">Cancel</a>
 `, body = @`
   <div class="card">
-    @template.action(frame = frame, operation = "sieve put", path = "/scripts", with = Map.of("owner", owner, "name", name, "replace", "true"),
+    @template.action(frame = frame, operation = SieveOperations.Put.class, path = "/scripts", with = Map.of("owner", owner, "name", name, "replace", "true"),
         then = back, submit = "Save", look = null, body = @`
       @template.part.textarea(label = "Sieve script", name = "script", value = source, rows = 20, code = true, hint = "It is checked before it is saved.")
     `)

@@ -1,10 +1,11 @@
 @import java.util.HashMap
 @import java.util.Map
+@import org.posthouse.operations.flow.SenderOperations
 @param PageFrame frame
 @param String path
-@param Paged<SpamPages.Entry> page
+@param Paged<SenderOperations.Row> page
 @param Map<String, String> scope
-@if(frame.offers("sender block"))
+@if(frame.offers(SenderOperations.Block.class))
   <details class="card">
     <summary>Block or allow senders</summary>
     @template.part.form(action = "/do", submit = "Save", body = @`
@@ -13,8 +14,8 @@
       @template.part.textarea(label = "Senders", name = "sender", hint = "Addresses or domains, one a line. A domain includes its subdomains.")
       <fieldset>
         <legend class="unseen">Action</legend>
-        <label><input type="radio" name="operation" value="sender block" checked> Block: ${scope.containsKey("user") ? "their mail goes to Junk" : "by default, their mail is refused"}</label>
-        <label><input type="radio" name="operation" value="sender allow"> Allow: their authenticated mail is never spam</label>
+        <label><input type="radio" name="operation" value="${PageRequest.name(SenderOperations.Block.class)}" checked> Block: ${scope.containsKey("user") ? "their mail goes to Junk" : "by default, their mail is refused"}</label>
+        <label><input type="radio" name="operation" value="${PageRequest.name(SenderOperations.Allow.class)}"> Allow: their authenticated mail is never spam</label>
       </fieldset>
     `)
   </details>
@@ -26,7 +27,7 @@
       <tr>
         <td>${entry.sender()}</td>
         <td>@template.part.badge(entry.action() + "ed", entry.action().equals("allow") ? "good" : "bad")</td>
-        @template.removeCell(frame, "sender remove", with, entry.sender() + " from the list")
+        @template.removeCell(frame, SenderOperations.Remove.class, with, entry.sender() + " from the list")
       </tr>
     @endfor
   `)

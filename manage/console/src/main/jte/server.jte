@@ -4,6 +4,9 @@
 @import org.posthouse.cluster.Disk
 @import org.posthouse.cluster.GroupState
 @import org.posthouse.cluster.ResourceState
+@import org.posthouse.operations.cluster.GroupOperations
+@import org.posthouse.operations.cluster.MoveOperations
+@import org.posthouse.operations.cluster.ResourceOperations
 @param PageFrame frame
 @param Snapshot cluster
 @param ServerStatus it
@@ -12,13 +15,13 @@
 !{boolean online = it.state() == GroupState.ONLINE;}
 @template.layout(frame = frame, title = it.name(), lead = "Virtual server with " + users, live = true, actions = @`
   @if(!online)
-    @template.action(frame = frame, operation = "group online", with = group, submit = "Bring online")
+    @template.action(frame = frame, operation = GroupOperations.Online.class, with = group, submit = "Bring online")
   @endif
   @if(it.state() != GroupState.OFFLINE)
-    @template.action(frame = frame, operation = "group offline", with = group, submit = "Take offline", look = "danger",
+    @template.action(frame = frame, operation = GroupOperations.Offline.class, with = group, submit = "Take offline", look = "danger",
         confirm = "Take " + it.name() + " offline? Mail stops for " + users + ".")
   @endif
-  @if(frame.offers("move"))<a class="button" href="/servers/${it.name()}/move">Move…</a>@endif
+  @if(frame.offers(MoveOperations.MoveServer.class))<a class="button" href="/servers/${it.name()}/move">Move…</a>@endif
 `, body = @`
   <div role="status">
     <div class="card headline ${!online ? "bad" : it.survivesOwnerLoss() ? "good" : "warn"}">
@@ -44,10 +47,10 @@
             <div>${resource.name()} @if(!resource.type().equals(resource.name()))<small>${resource.type()}</small>@endif</div>
             @template.state(resource.state().text())
             @if(resource.wanted() && resource.state() != ResourceState.FAILED)
-              @template.action(frame = frame, operation = "resource offline", with = named, submit = "Stop",
+              @template.action(frame = frame, operation = ResourceOperations.Offline.class, with = named, submit = "Stop",
                   confirm = "Take " + named.get("resource") + " offline, and all that depends on it?")
             @else
-              @template.action(frame = frame, operation = "resource online", with = named, submit = "Start")
+              @template.action(frame = frame, operation = ResourceOperations.Online.class, with = named, submit = "Start")
             @endif
           </li>
         @endfor

@@ -1,5 +1,6 @@
 @import java.util.Map
 @import org.posthouse.agent.StatusReport.ServerStatus
+@import org.posthouse.operations.cluster.MoveOperations
 @param PageFrame frame
 @param Snapshot cluster
 @param ServerStatus it
@@ -19,7 +20,7 @@
           @template.part.badge(move.subject(), move.tone().css())
           <div class="${move.tone() == Tone.GOOD ? null : "muted"}">@template.part.prose(move.text())</div>
           @if(move.tone() == Tone.GOOD)
-            @template.action(frame = frame, operation = "move", submit = "Move to " + move.subject(), look = null, then = "/servers/" + it.name(),
+            @template.action(frame = frame, operation = MoveOperations.MoveServer.class, submit = "Move to " + move.subject(), look = null, then = "/servers/" + it.name(),
                 with = Map.of("virtual-server", it.name(), "node", move.subject(), "wait", "false"))
           @endif
         </li>

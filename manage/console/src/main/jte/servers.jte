@@ -1,3 +1,4 @@
+@import org.posthouse.operations.cluster.MoveOperations
 @param PageFrame frame
 @param Snapshot cluster
 @template.layout(frame = frame, title = "Virtual servers", live = true, lead = "Each runs on its owner. If that node dies, the heir takes over.", body = @`
@@ -12,7 +13,7 @@
           <td>@if(server.survivesOwnerLoss())ready@else@template.part.badge("not ready", "warn")@endif</td>
           <td>${Text.number(cluster.users(server))}</td>
           <td><div class="actions">
-            @if(frame.offers("move"))<a class="button quiet" href="/servers/${server.name()}/move" aria-label="Move ${server.name()}">Move…</a>@endif
+            @if(frame.offers(MoveOperations.MoveServer.class))<a class="button quiet" href="/servers/${server.name()}/move" aria-label="Move ${server.name()}">Move…</a>@endif
           </div></td>
         </tr>
       @endfor

@@ -2,6 +2,7 @@
 @import java.util.Map
 @import org.posthouse.cluster.ClusterImage
 @import org.posthouse.cluster.MailSettings
+@import org.posthouse.operations.settings.SettingsOperations
 @param PageFrame frame
 @param ClusterImage image
 @param List<SetupStep> steps
@@ -15,7 +16,7 @@
     <div class="actions">
       @if(step.page().isPresent())<a class="button quiet" href="${step.page().get().path()}">${step.page().get().label()}</a>@endif
       @if(image.featureLevel() >= MailSettings.SETUP_SKIP.level())
-        @template.action(frame = frame, operation = "settings set", path = "/settings", submit = step.skipped(image) ? "List again" : "Skip",
+        @template.action(frame = frame, operation = SettingsOperations.Put.class, path = "/settings", submit = step.skipped(image) ? "List again" : "Skip",
             with = Map.of("setting", MailSettings.SETUP_SKIP.name(), "value", step.toggled(image)))
       @endif
     </div>

@@ -1,3 +1,4 @@
+@import org.posthouse.operations.cluster.SiteOperations
 @param PageFrame frame
 @param Snapshot cluster
 !{var sites = cluster.status().sites();}
@@ -33,10 +34,10 @@
       @endif
     @endfor
   </div>
-  @if(frame.offers("site set"))
+  @if(frame.offers(SiteOperations.Assign.class))
     <div class="columns">
       @template.part.card(title = "Put machines into a site", body = @`
-        @template.action(frame = frame, operation = "site set", submit = "Set site", look = null, body = @`
+        @template.action(frame = frame, operation = SiteOperations.Assign.class, submit = "Set site", look = null, body = @`
           @template.part.field(label = "Site", name = "site", hint = "A new name, or one from above.")
           @template.part.field(label = "Nodes", name = "node[]", required = false, hint = "Such as n1, n2. Spreading starts when every node has a site.")
           @template.part.field(label = "Front ends", name = "front-end[]", required = false)
@@ -51,7 +52,7 @@
         `)
       `)
       @template.part.card(title = "Take machines out of their site", body = @`
-        @template.action(frame = frame, operation = "site unset", submit = "Unset site", body = @`
+        @template.action(frame = frame, operation = SiteOperations.Unset.class, submit = "Unset site", body = @`
           @template.part.field(label = "Nodes to take out", name = "node[]", required = false, hint = "While a node has none, nothing is spread.")
           @template.part.field(label = "Front ends to take out", name = "front-end[]", required = false)
         `)

@@ -2,6 +2,8 @@
 @import org.posthouse.agent.StatusReport
 @import org.posthouse.cluster.ClusterImage
 @import org.posthouse.cluster.MailSettings
+@import org.posthouse.operations.flow.EngineSetup
+@import org.posthouse.operations.flow.SpamOperations
 @param PageFrame frame
 @param ClusterImage image
 @param List<StatusReport.EngineStatus> engines
@@ -17,10 +19,10 @@
         </tr>
       @endfor
     `)
-    @if(frame.offers("scan setup"))@template.part.form(action = "/spam", submit = "Look for Rspamd and ClamAV", look = "quiet")@endif
+    @if(frame.offers(SpamOperations.Setup.class))@template.part.form(action = "/spam", submit = "Look for Rspamd and ClamAV", look = "quiet")@endif
   `)
   @template.formTask(frame = frame, task = task, doing = "Looking on each node", body = @`
-    !{var probes = task.as(SpamPages.Probes.class);}
+    !{var probes = task.as(EngineSetup.Report.class);}
     @template.part.card(title = "What the nodes have", body = @`
       @template.part.table(columns = "Node|Engine|Result", rows = @`
         @for(var probe : probes.engines())

@@ -1,9 +1,11 @@
 @import java.util.List
 @import org.posthouse.cluster.ClusterImage
 @import org.posthouse.cluster.MailSettings
+@import org.posthouse.operations.flow.SpamOperations
+@import org.posthouse.quarantine.learning.SpamLearning
 @param PageFrame frame
 @param ClusterImage image
-@param List<SpamPages.Learning> nodes
+@param List<SpamLearning.Status> nodes
 @template.spamLayout(frame = frame, body = @`
   @template.part.card(title = "Lessons", lead = "Users teach Rspamd by moving mail into or out of Junk.", body = @`
     @template.part.table(columns = "Node|Spam|Good mail|Pending|Skipped", empty = nodes.isEmpty(),
@@ -24,9 +26,9 @@
     `)
   `)
   <div class="columns">
-    @if(!nodes.isEmpty() && frame.offers("scan learn"))
+    @if(!nodes.isEmpty() && frame.offers(SpamOperations.Learn.class))
       @template.part.card(title = "Learn from a folder", body = @`
-        @template.action(frame = frame, operation = "scan learn", path = "/spam/learning", submit = "Learn", body = @`
+        @template.action(frame = frame, operation = SpamOperations.Learn.class, path = "/spam/learning", submit = "Learn", body = @`
           @template.part.field(label = "User", name = "user")
           @template.part.field(label = "Folder", name = "mailbox", value = "Junk")
           @template.part.select(label = "Its messages are", name = "as", options = List.of("spam", "good mail"))

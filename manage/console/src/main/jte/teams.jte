@@ -1,14 +1,15 @@
 @import org.posthouse.cluster.ClusterImage
 @import org.posthouse.cluster.directory.DirectoryImage.User
 @import org.posthouse.directory.Delegates
+@import org.posthouse.operations.people.TeamMailboxOperations
 @param PageFrame frame
 @param ClusterImage image
 @param Paged<User> page
 @template.peopleLayout(frame = frame, page = page, label = "Find an address or name", columns = "Address|Users|Members send|Virtual server", above = @`
-  @if(frame.offers("mailbox add"))
+  @if(frame.offers(TeamMailboxOperations.Add.class))
     <details class="card">
       <summary>Add a team mailbox</summary>
-      @template.action(frame = frame, operation = "mailbox add", submit = "Save", look = null, then = frame.path(), body = @`
+      @template.action(frame = frame, operation = TeamMailboxOperations.Add.class, submit = "Save", look = null, then = frame.path(), body = @`
         @template.part.field(label = "Mailbox address", name = "address", hint = "It gets no password. Members use their own.")
         @template.part.field(label = "Name", name = "display-name", required = false, hint = "Such as Example Support. Webmail puts it into From.")
         @template.granteeFields(frame = frame, directory = image.directory(), label = "Members", name = "member[]", groupLabel = "LDAP group")

@@ -1,9 +1,10 @@
+@import static org.posthouse.admin.Permission.SEARCH_MAIL
 @import java.util.Map
 @import java.util.Optional
-@import static org.posthouse.admin.Permission.SEARCH_MAIL
+@import org.posthouse.operations.flow.TraceOperations
 @param PageFrame frame
 @param Map<String, String> form
-@param Optional<TracePage.Found> found
+@param Optional<TraceOperations.Page> found
 @param boolean first
 @template.layout(frame = frame, title = "Trace", lead = "What became of a message, from receipt to delivery.", body = @`
   <div class="card trace-form">
@@ -29,7 +30,7 @@
       @endif
       @for(var message : page.messages())
         <section class="card traced">
-          <h2><bdi>${message.title()}</bdi></h2>
+          <h2><bdi>${TracePage.title(message)}</bdi></h2>
           <dl>
             @if(!message.from().isEmpty() && !message.from().equalsIgnoreCase(message.sender()))
               <dt>Envelope sender</dt><dd>${message.sender().isEmpty() ? "<>" : message.sender()}</dd>

@@ -2,6 +2,7 @@
 @import org.posthouse.cluster.directory.DirectoryImage
 @import org.posthouse.cluster.directory.DirectoryImage.User
 @import org.posthouse.directory.Grantee
+@import org.posthouse.operations.people.TeamMailboxOperations
 @param PageFrame frame
 @param DirectoryImage directory
 @param User user
@@ -16,21 +17,21 @@
           <tr>
             <td>${member.name()}</td>
             <td>${member.description()}</td>
-            @template.removeCell(frame, "mailbox remove-member",
+            @template.removeCell(frame, TeamMailboxOperations.RemoveMember.class,
                 Map.of("address", user.address(), member.ldap() ? "ldap-group" : "member", member.name()), member.name() + " from the team")
           </tr>
         @endfor
       `)
     `)
-    @if(frame.offers("mailbox add-member"))
+    @if(frame.offers(TeamMailboxOperations.AddMember.class))
       <div class="columns">
         @template.part.card(title = "Add members", body = @`
-          @template.action(frame = frame, operation = "mailbox add-member", with = who, submit = "Add", body = @`
+          @template.action(frame = frame, operation = TeamMailboxOperations.AddMember.class, with = who, submit = "Add", body = @`
             @template.granteeFields(frame = frame, directory = directory, label = "New members", name = "member[]", groupLabel = "LDAP group of members")
           `)
         `)
         @template.part.card(title = "Change how they send", body = @`
-          @template.action(frame = frame, operation = "mailbox set", with = who, submit = "Save", body = @`
+          @template.action(frame = frame, operation = TeamMailboxOperations.Update.class, with = who, submit = "Save", body = @`
             @template.sendField(value = team.membersSend().text())
           `)
         `)
@@ -38,10 +39,10 @@
     @endif
   @endif
   @template.sendAs(frame = frame, directory = directory, address = user.address())
-  @if(!user.team() && frame.offers("mailbox convert"))
+  @if(!user.team() && frame.offers(TeamMailboxOperations.Convert.class))
     <details class="card">
       <summary>Turn into a team mailbox</summary>
-      @template.action(frame = frame, operation = "mailbox convert", with = who, submit = "Convert", look = "danger",
+      @template.action(frame = frame, operation = TeamMailboxOperations.Convert.class, with = who, submit = "Convert", look = "danger",
           confirm = "Let the members read all mail of " + user.address() + ", and delete its password?", body = @`
         @template.granteeFields(frame = frame, directory = directory, label = "Members", name = "member[]", groupLabel = "LDAP group of members")
         @template.sendField(value = "as")

@@ -1,10 +1,11 @@
-@import org.posthouse.cluster.ClusterImage
 @import static org.posthouse.admin.Permission.VIEW_CLUSTER
+@import org.posthouse.cluster.ClusterImage
+@import org.posthouse.operations.people.UserOperations
 @param PageFrame frame
 @param ClusterImage image
 @template.layout(frame = frame, title = "Add a user", actions = @`<a class="button quiet" href="/people">Cancel</a>`, body = @`
   <div class="card">
-    @template.action(frame = frame, operation = "user add", submit = "Add the user", look = null, then = "/people", body = @`
+    @template.action(frame = frame, operation = UserOperations.Add.class, submit = "Add the user", look = null, then = "/people", body = @`
       @template.part.field(label = "Address", name = "address",
           hint = "In " + Text.some(image.directory().domains().keySet().stream().filter(frame.caller().get()::sees).map(Text::address).toList()) + ".")
       @template.part.field(label = "Name", name = "display-name", required = false, hint = "Such as Ann Lee. Webmail puts it into From.")

@@ -1,7 +1,8 @@
 @import org.posthouse.cluster.directory.DirectoryImage.User
+@import org.posthouse.operations.store.MailOperations
 @param PageFrame frame
 @param User user
-@param Paged<MailSearchPages.Folder> page
+@param Paged<MailOperations.FolderSize> page
 @template.userLayout(frame = frame, user = user, actions = @`
   <a class="button quiet" href="${Text.url("/search", "whose", user.address())}">Search this mail…</a>
 `, body = @`

@@ -1,5 +1,6 @@
+@import org.posthouse.operations.people.UserFileOperations
 @param PageFrame frame
-@param ImportPages.Plan preview = null
+@param UserFileOperations.Report preview = null
 @template.layout(frame = frame, title = "Import users", lead = "Add and change many at once. You see a preview first.", actions = @`
   <a class="button quiet" href="/people">Cancel</a>
 `, body = @`
@@ -16,7 +17,7 @@
     </div>
     <div id="preview">
       @if(preview != null)
-        !{int changes = preview.added() + preview.changed();}
+        !{long changes = preview.added() + preview.changed();}
         @template.part.card(title = "What will happen", body = @`
           <p role="status">${Text.number(preview.added())} to add, ${Text.number(preview.changed())} to change, ${Text.number(preview.unchanged())} unchanged.</p>
           @for(String warning : preview.warnings())<p class="note warn">${warning}</p>@endfor
@@ -25,12 +26,12 @@
           @elseif(changes > 0)
             <p><button type="submit" name="apply" value="true">Apply ${Text.count(changes, "change")}</button></p>
           @endif
-          @template.part.table(columns = "Address|Line|Action|Details", empty = preview.shown().isEmpty(), otherwise = "There is nothing to do.", rows = @`
-            @for(var row : preview.shown())
+          @template.part.table(columns = "Address|Line|Action|Details", empty = ImportPages.shown(preview).isEmpty(), otherwise = "There is nothing to do.", rows = @`
+            @for(var row : ImportPages.shown(preview))
               <tr><td>${row.address()}</td><td>${row.line()}</td><td>@template.state(row.action())</td><td>${String.join("; ", row.details())}</td></tr>
             @endfor
           `)
-          @if(changes + preview.errors() > ImportPages.Plan.SHOWN_MAX)<p class="muted">These are the first ${ImportPages.Plan.SHOWN_MAX}.</p>@endif
+          @if(changes + preview.errors() > ImportPages.SHOWN_MAX)<p class="muted">These are the first ${ImportPages.SHOWN_MAX}.</p>@endif
         `)
       @endif
     </div>

@@ -1,13 +1,14 @@
 @import java.util.List
 @import java.util.Optional
 @import org.posthouse.admin.Task
+@import org.posthouse.operations.support.ValidateOperations
 @import org.posthouse.support.Rule
 @param PageFrame frame
 @param Optional<ValidationPage.Report> newest
 @param Optional<Task> unfinished
 !{boolean running = unfinished.filter(task -> task.state() == Task.State.RUNNING).isPresent();}
 @template.layout(frame = frame, title = "Validation", lead = "Is the cluster built soundly?", live = true, actions = @`
-  @if(!running && frame.offers("validate"))@template.part.form(action = "/validation", submit = "Validate now")@endif
+  @if(!running && frame.offers(ValidateOperations.Validate.class))@template.part.form(action = "/validation", submit = "Validate now")@endif
 `, body = @`
   <div role="status">
     @if(running)

@@ -487,6 +487,36 @@ class AdministratorsTest {
     }
 
     @Test
+    void theConsoleReadsTheResultsOfRealOperationsAndAuditsWhatWasTyped() throws IOException {
+        Client boss = browser(BOSS);
+        for (String page : List.of(
+                "/alerts",
+                "/queue",
+                "/spam/learning",
+                "/spam/senders",
+                "/flow",
+                "/flow/journaling",
+                "/retention",
+                "/holds",
+                "/trace?q=",
+                "/search/removals",
+                "/people/user/rules?address=" + EVA,
+                "/people/user/senders?address=" + EVA)) {
+            boss.get(200, page);
+        }
+        assertThat(boss.get(200, "/spam")).contains("words");
+        assertThat(boss.get(200, "/quarantine")).contains("private affair");
+        assertThat(boss.get(200, "/people/user/folders?address=" + EVA)).contains("INBOX");
+        assertThat(boss.get(200, "/addresses/domain/dns?name=other.example")).contains("v=spf1");
+        assertThat(boss.get(200, "/people/export")).contains(EVA);
+        assertThat(boss.post(400, "/access/tokens/revoke", "name=")).contains("is required");
+        boss.post(200, "/access/tokens", "name=typed&scope=metrics&domain=&days=90");
+        boss.post(303, "/access/tokens/revoke", "name=typed");
+        audit("typed", "token revoke name=typed");
+        audit("typed", "days=90");
+    }
+
+    @Test
     void theCommandLineIsAudited() {
         type("user add new@example.org --quota 2G --password never-logged");
         type("user quota new@example.org 0");

@@ -41,7 +41,7 @@ class ApiBoundaryTest {
         return new ClassFileImporter()
                 .withImportOption(new ImportOption.DoNotIncludeTests())
                 .withImportOption(location -> !location.matches(Pattern.compile(".*Test[.$][^/]*")))
-                .importPackages(Stream.of("admin", "console", "services", "operations", "app")
+                .importPackages(Stream.of("http", "admin", "console", "services", "operations", "app")
                         .map(module -> "org.posthouse." + module)
                         .toList());
     }

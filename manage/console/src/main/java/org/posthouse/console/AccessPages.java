@@ -4,6 +4,7 @@ import io.helidon.webserver.http.HttpRules;
 import io.helidon.webserver.http.HttpService;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.posthouse.admin.Access;
 import org.posthouse.admin.AccessRules;
 import org.posthouse.admin.AuditEntry;
@@ -16,6 +17,11 @@ import org.posthouse.admin.Roles;
 import org.posthouse.admin.Unconfirmed;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.http.WebSession;
+import org.posthouse.operations.Done;
+import org.posthouse.operations.OperationRequest;
+import org.posthouse.operations.access.RoleOperations;
+import org.posthouse.operations.access.TokenOperations;
+import org.posthouse.operations.access.WebAccessOperations;
 
 /// Roles, tokens and the audit log; it also registers the pages for signing in and people's own.
 public record AccessPages(ClusterView cluster, Operations operations, Access access) implements HttpService {
@@ -32,15 +38,18 @@ public record AccessPages(ClusterView cluster, Operations operations, Access acc
         new SignInPages(access.web().signIn(), access.web().webmail()).register(routes);
         new AccountPages(routes, access).register();
         routes.get(ROLES, Permission.VIEW_AUDIT, this::roles);
-        routes.post(ROLES + "/grant", change(ROLES, "role grant", "user", "role", "domain"));
-        routes.post(ROLES + "/revoke", change(ROLES, "role revoke", "user"));
+        routes.post(ROLES + "/grant", change(ROLES, AccessPages::grant));
+        routes.post(ROLES + "/revoke", change(ROLES, visit -> new RoleOperations.Revoke(visit.field("user"))));
         routes.post("/access/rules", visit -> {
-            visit.run("access set", visit.arguments("networks", "second-factor"));
+            visit.run(WebAccessOperations.SetRules.class, visit.arguments("networks", "second-factor"));
             visit.redirect(ROLES);
         });
-        routes.post("/access/confirm", change(ROLES, "access confirm"));
-        routes.post("/access/end-session", change(ROLES, "access end-session", "id"));
-        routes.post("/access/reset-second-factor", change("/people", "access reset-second-factor", "user"));
+        routes.post("/access/confirm", change(ROLES, _ -> new WebAccessOperations.Confirm()));
+        routes.post(
+                "/access/end-session", change(ROLES, visit -> new WebAccessOperations.EndSession(visit.field("id"))));
+        routes.post(
+                "/access/reset-second-factor",
+                change("/people", visit -> new WebAccessOperations.ResetSecondFactor(visit.field("user"))));
         routes.get(
                 TOKENS,
                 Permission.VIEW_AUDIT,
@@ -51,11 +60,12 @@ public record AccessPages(ClusterView cluster, Operations operations, Access acc
                         visit,
                         "Your token",
                         "Send it in the header Authorization, after the word Bearer.",
-                        List.of(visit.run("token create", visit.arguments("name", "scope", "domain", "days"))
-                                .path("token")
-                                .asText()),
+                        List.of(visit.run(
+                                        TokenOperations.Create.class,
+                                        visit.arguments("name", "scope", "domain", "days"))
+                                .token()),
                         TOKENS));
-        routes.post(TOKENS + "/revoke", change(TOKENS, "token revoke", "name"));
+        routes.post(TOKENS + "/revoke", change(TOKENS, visit -> new TokenOperations.Revoke(visit.field("name"))));
         routes.get(
                 "/audit",
                 Permission.VIEW_AUDIT,
@@ -83,12 +93,15 @@ public record AccessPages(ClusterView cluster, Operations operations, Access acc
         visit.show("shownOnce", Map.of("title", title, "lead", lead, "secrets", secrets, "back", back));
     }
 
-    private static PageRoutes.Page change(String back, String operation, String... fields) {
+    private static PageRoutes.Page change(String back, Function<Visit, OperationRequest<Done>> request) {
         return visit -> visit.redirect(
-                back,
-                Text.sentence(visit.run(operation, visit.arguments(fields))
-                        .path("message")
-                        .asText()));
+                back, Text.sentence(visit.run(request.apply(visit)).message()));
+    }
+
+    private static RoleOperations.Give grant(Visit visit) {
+        var domains =
+                new RoleOperations.Domains(visit.optional("domain").stream().toList());
+        return new RoleOperations.Give(domains, visit.field("user"), visit.field("role"));
     }
 
     private void roles(Visit visit) {

@@ -8,6 +8,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.posthouse.http.Account;
 import org.posthouse.http.Problem;
+import org.posthouse.operations.OperationRequest;
+import org.posthouse.operations.people.UserOperations;
 
 /// Receives the forms of `action.jte`: runs the operation that a form names, and goes on to a page.
 final class Actions {
@@ -56,7 +58,7 @@ final class Actions {
         checkUser(visit);
         ObjectNode arguments = arguments(visit);
         adjustment.accept(visit, arguments);
-        JsonNode result = visit.run(visit.field("operation"), arguments);
+        JsonNode result = visit.operations().run(visit.caller(), visit.field("operation"), arguments);
         String message = result.path("message").asText("done");
         if (!result.path("done").asBoolean(true)) {
             throw new Problem(409, message);
@@ -67,18 +69,21 @@ final class Actions {
 
     /// Stricter than the commands, which scripts depend on.
     private static void checkUser(Visit visit) {
-        String operation = visit.field("operation");
-        if (operation.equals("user add") || operation.equals("user password")) {
+        if (runs(visit, UserOperations.Add.class) || runs(visit, UserOperations.ChangePassword.class)) {
             try {
                 Account.requireStrong(visit.secret("password"), visit.field("address"));
             } catch (IllegalArgumentException e) {
                 throw new Problem(400, e.getMessage());
             }
         }
-        String quota = visit.field(operation.equals("user quota") ? "size" : "quota");
-        if (operation.startsWith("user ") && quota.matches("[\\d.,]+") && !quota.equals("0")) {
+        String quota = visit.field(runs(visit, UserOperations.Quota.class) ? "size" : "quota");
+        if (visit.field("operation").startsWith("user ") && quota.matches("[\\d.,]+") && !quota.equals("0")) {
             throw new Problem(400, "the quota needs a unit, such as " + quota + " MB");
         }
+    }
+
+    private static boolean runs(Visit visit, Class<? extends OperationRequest<?>> operation) {
+        return visit.field("operation").equals(PageRequest.name(operation));
     }
 
     /// Every other field that is filled in. One named `member[]` holds several values.

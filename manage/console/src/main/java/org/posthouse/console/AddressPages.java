@@ -3,7 +3,6 @@ package org.posthouse.console;
 import static org.posthouse.admin.Permission.MANAGE_PEOPLE;
 import static org.posthouse.admin.Permission.VIEW_PEOPLE;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +16,8 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.MailingList;
 import org.posthouse.http.Problem;
+import org.posthouse.operations.Done;
+import org.posthouse.operations.flow.DomainOperations;
 import org.posthouse.transport.DomainFooter;
 
 /// Aliases, forwards, lists and domains.
@@ -80,13 +81,14 @@ record AddressPages(ClusterView cluster) {
     /// Goes on to its DNS records. The directory may spell the domain otherwise than it was typed.
     private void addDomain(Visit visit) throws IOException {
         Set<String> before = cluster.currentImage().directory().domains().keySet();
-        JsonNode added = visit.run("domain add", visit.arguments("domain", "postmaster", "alias-of"));
+        Done added = visit.run(new DomainOperations.Add(
+                visit.field("domain"), visit.optional("postmaster"), visit.optional("alias-of")));
         String then = cluster.currentImage().directory().domains().keySet().stream()
                 .filter(name -> !before.contains(name))
                 .findAny()
                 .map(name -> Text.url(DnsPages.PATH, "name", name))
                 .orElse("/addresses/domains");
-        visit.redirect(then, Text.sentence(added.path("message").asText()));
+        visit.redirect(then, Text.sentence(added.message()));
     }
 
     private void members(Visit visit) throws IOException {

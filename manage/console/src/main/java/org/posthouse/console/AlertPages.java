@@ -3,29 +3,19 @@ package org.posthouse.console;
 import static org.posthouse.admin.Permission.VIEW_CLUSTER;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.posthouse.http.Problem;
-import org.posthouse.monitoring.Alert;
-import org.posthouse.monitoring.Receiver;
+import org.posthouse.operations.cluster.AlertOperations;
 
 /// Who is told of alerts, and the recent alerts.
 final class AlertPages {
     static final int ALERTS_MAX = 30;
 
-    /// What `alert list --json` prints.
-    record Listed(List<Receiver> receivers, List<Alert> alerts) {}
-
     private AlertPages() {}
 
     static void register(PageRoutes routes) {
-        routes.get(
-                "/alerts",
-                VIEW_CLUSTER,
-                visit -> visit.show(
-                        "alerts",
-                        Map.of("listed", Results.one(visit.run("alert list", visit.arguments()), Listed.class))));
+        routes.get("/alerts", VIEW_CLUSTER, AlertPages::list);
         routes.post("/alerts", Actions.adjusting((visit, arguments) -> {
             String to = visit.field("to");
             arguments.put(to.contains("://") ? "webhook" : "mail", to).remove("to");
@@ -33,9 +23,14 @@ final class AlertPages {
         routes.post("/alerts/test", AlertPages::test);
     }
 
+    private static void list(Visit visit) {
+        var listed = visit.run(new AlertOperations.ListAll());
+        visit.show("alerts", Map.of("receivers", listed.receivers(), "alerts", listed.alerts()));
+    }
+
     private static void test(Visit visit) {
-        JsonNode tries =
-                PartialResult.of(visit, "alert test", visit.arguments("name")).json();
+        JsonNode tries = PartialResult.of(visit, PageRequest.of(new AlertOperations.SendTest(visit.optional("name"))))
+                .json();
         String errors = tries.valueStream()
                 .map(each -> each.path("error").asText())
                 .filter(error -> !error.isEmpty())

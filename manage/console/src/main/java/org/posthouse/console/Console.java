@@ -38,10 +38,10 @@ public record Console(
         MailPages.register(routes);
         TracePage.register(routes);
         new RulePages(cluster).register(routes);
-        new SpamPages(cluster, operations).register(routes);
+        new SpamPages(cluster).register(routes);
         new FlowPages(cluster).register(routes);
-        new MailSearchPages(cluster, operations).register(routes);
-        new RetentionPages(operations).register(routes);
+        new MailSearchPages(cluster).register(routes);
+        RetentionPages.register(routes);
         HoldPages.register(routes);
     }
 }

@@ -3,22 +3,20 @@ package org.posthouse.console;
 import static org.posthouse.admin.Permission.MANAGE_CLUSTER;
 import static org.posthouse.admin.Permission.VIEW_CLUSTER;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.posthouse.admin.ClusterView;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Setting;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.flow.Connector;
 import org.posthouse.http.Problem;
+import org.posthouse.operations.flow.JournalOperations;
+import org.posthouse.operations.settings.SettingsOperations;
 
 /// Connectors, footers, journaling and the settings of mail flow.
 record FlowPages(ClusterView cluster) {
-    /// A row of `journal list --json`.
-    record JournalRow(String scope, String name, String archive) {}
-
     void register(PageRoutes routes) {
         routes.get(
                 "/flow/connectors", VIEW_CLUSTER, visit -> visit.show("connectors", Map.of("image", cluster.image())));
@@ -83,13 +81,14 @@ record FlowPages(ClusterView cluster) {
     }
 
     private static void journaling(Visit visit) {
-        List<JournalRow> rules = Results.list(visit.run("journal list", visit.arguments()), JournalRow.class);
-        visit.show("journaling", Map.of("page", Paged.matching(visit, rules, JournalRow::name)));
+        var rules = visit.run(new JournalOperations.ListAll());
+        visit.show("journaling", Map.of("page", Paged.matching(visit, rules, JournalOperations.Row::name)));
     }
 
     private static void set(Visit visit) {
         String then = Actions.then(visit);
-        JsonNode changed = visit.run("settings set", visit.arguments("setting").put("value", visit.field("value")));
-        visit.redirect(then, "Saved. It applies " + changed.path("applies").asText() + ".");
+        var changed =
+                visit.run(new SettingsOperations.Put(false, visit.field("setting"), Optional.of(visit.field("value"))));
+        visit.redirect(then, "Saved. It applies " + changed.applies() + ".");
     }
 }

@@ -2,12 +2,10 @@ package org.posthouse.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.posthouse.admin.Operations;
 import org.posthouse.admin.Task;
 import org.posthouse.http.Problem;
 
@@ -17,7 +15,7 @@ record FormTask(String id, boolean running, PartialResult result) {
     private static final int URL_CHARS_MAX = 1800;
 
     /// What a form's fields ask for.
-    record Request(Operations operations, String operation, ObjectNode arguments) {
+    record Request(PageRequest<?> asked) {
         /// Starts the task, and goes to the page at `path`.
         void start(Visit visit, String path, Map<String, String> form) {
             String url = path;
@@ -27,10 +25,7 @@ record FormTask(String id, boolean running, PartialResult result) {
             if (url.length() > URL_CHARS_MAX) {
                 throw new Problem(400, "the input is too long for the console; shorten it, or use the command line");
             }
-            visit.redirect(Text.url(
-                    url,
-                    "task",
-                    operations.start(visit.caller(), operation, arguments).id()));
+            visit.redirect(Text.url(url, "task", visit.start(asked).id()));
         }
 
         /// The task of the field `task`, provided that the caller started it with these arguments.
@@ -40,8 +35,8 @@ record FormTask(String id, boolean running, PartialResult result) {
                 return empty(id, false, "");
             }
             try {
-                Task task = operations.task(visit.caller(), id);
-                if (task.caller().equals(visit.caller().name()) && matches(task)) {
+                Task task = visit.operations().task(visit.caller(), id);
+                if (task.caller().equals(visit.caller().name()) && matches(visit, task)) {
                     return of(task);
                 }
             } catch (Problem problem) {
@@ -59,10 +54,11 @@ record FormTask(String id, boolean running, PartialResult result) {
             }
         }
 
-        private boolean matches(Task task) {
-            return task.operation().equals(operation)
+        private boolean matches(Visit visit, Task task) {
+            return task.operation().equals(asked.name())
                     && values(task.arguments())
-                            .equals(values(operations.named(operation).redacted(arguments)));
+                            .equals(values(
+                                    visit.operations().named(asked.name()).redacted(asked.arguments())));
         }
 
         /// A task has its arguments in their declared types; a form has text.

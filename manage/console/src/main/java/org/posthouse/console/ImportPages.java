@@ -9,30 +9,27 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.posthouse.admin.Operations;
 import org.posthouse.http.Problem;
+import org.posthouse.operations.people.UserFileOperations.ImportUsers;
+import org.posthouse.operations.people.UserFileOperations.Report;
+import org.posthouse.operations.people.UserImport;
 
 /// Many users at once. The browser sends the file for the preview and again to apply it, so no node has to keep it.
 record ImportPages(Operations operations) {
-    private static final String IMPORT = "user import";
-
-    /// What `user import --json` prints.
-    record Plan(int added, int changed, int unchanged, int errors, List<Row> rows, List<String> warnings) {
-        static final int SHOWN_MAX = 200;
-
-        record Row(int line, String address, String action, List<String> details) {}
-
-        /// Errors first, then changes to existing users.
-        List<Row> shown() {
-            return Stream.of("error", "change", "add")
-                    .flatMap(action -> rows.stream().filter(row -> row.action().equals(action)))
-                    .limit(SHOWN_MAX)
-                    .toList();
-        }
-    }
+    static final int SHOWN_MAX = 200;
 
     void register(PageRoutes routes) {
         routes.get("/people/import", MANAGE_PEOPLE, visit -> visit.show("userImport", Map.of()));
         routes.post("/people/import", this::upload);
         routes.get("/people/import/{task}", MANAGE_PEOPLE, this::progress);
+    }
+
+    /// The rows that a preview shows: errors first, then changes to existing users.
+    static List<UserImport.Outcome> shown(Report preview) {
+        return Stream.of("error", "change", "add")
+                .flatMap(action ->
+                        preview.rows().stream().filter(row -> row.action().equals(action)))
+                .limit(SHOWN_MAX)
+                .toList();
     }
 
     private void upload(Visit visit) {
@@ -42,19 +39,19 @@ record ImportPages(Operations operations) {
         } else {
             // A task, because thousands of passwords take minutes to hash.
             visit.redirect("/people/import/"
-                    + operations.start(visit.caller(), IMPORT, file).id());
+                    + visit.start(new PageRequest<>(ImportUsers.class, file)).id());
         }
     }
 
-    private static Plan preview(Visit visit, ObjectNode file) {
+    private static Report preview(Visit visit, ObjectNode file) {
         try {
-            return Results.one(visit.run(IMPORT, file.put("dry-run", true)), Plan.class);
+            return visit.run(ImportUsers.class, file.put("dry-run", true));
         } catch (Problem refused) {
             JsonNode withErrors = refused.json().path("result");
             if (!withErrors.has("rows")) {
                 throw refused;
             }
-            return Results.one(withErrors, Plan.class);
+            return Results.one(withErrors, Report.class);
         }
     }
 

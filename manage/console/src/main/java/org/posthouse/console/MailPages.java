@@ -3,14 +3,14 @@ package org.posthouse.console;
 import static org.posthouse.admin.Permission.VIEW_CLUSTER;
 import static org.posthouse.admin.Permission.VIEW_QUARANTINE;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.operations.flow.QueueOperations;
+import org.posthouse.operations.store.QuarantineOperations;
 import org.posthouse.quarantine.Listed;
-import org.posthouse.transport.QueueView;
 import org.posthouse.wire.Csv;
 
 /// Queue and quarantine. They show envelopes and subjects, never the content of a message.
@@ -34,10 +34,9 @@ final class MailPages {
 
     private static void queue(Visit visit, ClusterImage image) {
         ObjectNode filter = visit.arguments("sender", "recipient", "destination");
-        JsonNode found = visit.run("queue list", filter.deepCopy().put("max", MESSAGES_MAX));
-        visit.show(
-                "queue",
-                Map.of("image", image, "filter", filter, "messages", Results.list(found, QueueView.Message.class)));
+        var messages =
+                visit.run(QueueOperations.ListAll.class, filter.deepCopy().put("max", MESSAGES_MAX));
+        visit.show("queue", Map.of("image", image, "filter", filter, "messages", messages));
     }
 
     private static void quarantine(Visit visit, ClusterImage image) {
@@ -57,7 +56,8 @@ final class MailPages {
     }
 
     private static List<Listed> held(Visit visit, int max) {
-        return Results.list(visit.run("quarantine list", quarantineFilter(visit).put("max", max)), Listed.class);
+        return visit.run(
+                QuarantineOperations.ListAll.class, quarantineFilter(visit).put("max", max));
     }
 
     private static ObjectNode quarantineFilter(Visit visit) {

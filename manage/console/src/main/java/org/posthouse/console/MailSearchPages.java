@@ -13,62 +13,37 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.posthouse.admin.ClusterView;
-import org.posthouse.admin.Operations;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.http.Problem;
+import org.posthouse.operations.OperationRequest;
+import org.posthouse.operations.store.MailOperations;
 
 /// Searching, reading and removing users' mail. Each operation is audited, so no page here is live.
-record MailSearchPages(ClusterView cluster, Operations operations) {
-    private static final String REMOVE = "mail remove";
+record MailSearchPages(ClusterView cluster) {
     private static final List<String> CONDITIONS = List.of(
             "from", "to", "subject", "text", "folder", "message-id", "header", "larger", "id", "since", "before");
     private static final List<String> FIELDS =
             Stream.concat(Stream.of("whose", "as-of"), CONDITIONS.stream()).toList();
 
-    /// What `mail search --json` prints.
-    record Found(long count, long bytes, int users, List<String> skipped, List<Match> messages) {}
-
-    record Match(
-            String user,
-            String id,
-            String folder,
-            boolean held,
-            long dateSeconds,
-            long size,
-            String from,
-            String subject) {
-        String title() {
-            return subject.isBlank() ? "(no subject)" : subject;
-        }
-    }
-
-    /// What `mail show --json` prints.
-    record Source(Match message, String source) {
-        boolean cut() {
-            return message.size() > 64 << 10;
-        }
-    }
-
-    /// A row of `mail jobs --json`.
-    record Job(String id, String by, long startedSeconds, String state, long removed, long unreadable) {}
-
-    /// A row of `mail folders --json`.
-    record Folder(String name, long messages, long bytes) {}
-
     void register(PageRoutes routes) {
-        routes.get("/search", SEARCH_MAIL, visit -> show(visit, "mailSearch", "mail search"));
-        routes.post("/search", visit -> start(visit, "/search", "mail search", visit.form(FIELDS)));
-        routes.get("/search/remove", SEARCH_MAIL, visit -> show(visit, "mailRemove", REMOVE));
+        routes.get("/search", SEARCH_MAIL, visit -> show(visit, "mailSearch", MailOperations.Search.class));
+        routes.post("/search", visit -> start(visit, "/search", MailOperations.Search.class, visit.form(FIELDS)));
+        routes.get("/search/remove", SEARCH_MAIL, visit -> show(visit, "mailRemove", MailOperations.Remove.class));
         routes.post("/search/remove", this::preview);
         routes.post("/search/removals", this::remove);
         routes.get(
                 "/search/removals",
                 SEARCH_MAIL,
                 visit -> visit.show(
-                        "mailRemovals", Map.of("jobs", PartialResult.of(visit, "mail jobs", visit.arguments()))));
+                        "mailRemovals",
+                        Map.of("jobs", PartialResult.of(visit, PageRequest.of(new MailOperations.ListJobs())))));
         routes.get("/search/message", SEARCH_MAIL, MailSearchPages::message);
         routes.get("/search/message.eml", SEARCH_MAIL, MailSearchPages::download);
         routes.get("/people/user/folders", SEARCH_MAIL, this::folders);
+    }
+
+    static String title(MailOperations.Match message) {
+        return message.subject().isBlank() ? "(no subject)" : message.subject();
     }
 
     /// The names of the conditions that are filled in.
@@ -76,11 +51,12 @@ record MailSearchPages(ClusterView cluster, Operations operations) {
         return CONDITIONS.stream().filter(name -> !form.get(name).isEmpty()).toList();
     }
 
-    private void start(Visit visit, String path, String operation, Map<String, String> form) {
+    private static <R> void start(
+            Visit visit, String path, Class<? extends OperationRequest<R>> operation, Map<String, String> form) {
         request(visit, operation, form).start(visit, path, form);
     }
 
-    private void show(Visit visit, String template, String operation) {
+    private static <R> void show(Visit visit, String template, Class<? extends OperationRequest<R>> operation) {
         Map<String, String> form = visit.form(FIELDS);
         visit.show(
                 template,
@@ -98,14 +74,18 @@ record MailSearchPages(ClusterView cluster, Operations operations) {
                     "as-of",
                     Instant.ofEpochSecond(Instant.now().getEpochSecond() + 1).toString());
         }
-        start(visit, "/search/remove", REMOVE, form);
+        start(visit, "/search/remove", MailOperations.Remove.class, form);
     }
 
     private void remove(Visit visit) {
-        FormTask.Request preview = request(visit, REMOVE, visit.form(FIELDS));
+        FormTask.Request preview = request(visit, MailOperations.Remove.class, visit.form(FIELDS));
         preview.requirePreviewed(visit);
         ObjectNode arguments = visit.arguments("permanent").put("yes", true).put("background", true);
-        PartialResult job = PartialResult.of(visit, REMOVE, arguments.setAll(preview.arguments()));
+        PartialResult job = PartialResult.of(
+                visit,
+                new PageRequest<>(
+                        MailOperations.Remove.class,
+                        arguments.setAll(preview.asked().arguments())));
         String started = "Removal " + job.json().path("id").asText() + " has started";
         if (!job.problem().isEmpty()) {
             throw new Problem(409, started + ", but will leave some mail. " + job.problem());
@@ -113,7 +93,8 @@ record MailSearchPages(ClusterView cluster, Operations operations) {
         visit.redirect("/search/removals", started + ".");
     }
 
-    private FormTask.Request request(Visit visit, String operation, Map<String, String> form) {
+    private static <R> FormTask.Request request(
+            Visit visit, Class<? extends OperationRequest<R>> operation, Map<String, String> form) {
         ObjectNode arguments = visit.arguments(CONDITIONS.toArray(String[]::new));
         if (form.get("whose").isEmpty()) {
             arguments.put("all-users", true);
@@ -126,7 +107,7 @@ record MailSearchPages(ClusterView cluster, Operations operations) {
                 .flatMap(name -> time(visit, form.get(name)).stream())
                 .min(Instant::compareTo)
                 .ifPresent(before -> arguments.put("before", before.toString()));
-        return new FormTask.Request(operations, operation, arguments);
+        return new FormTask.Request(new PageRequest<>(operation, arguments));
     }
 
     /// A day begins in the browser's time zone, not the node's.
@@ -145,19 +126,21 @@ record MailSearchPages(ClusterView cluster, Operations operations) {
     }
 
     private static void message(Visit visit) {
-        Source shown = Results.one(visit.run("mail show", visit.arguments("user", "id")), Source.class);
+        var shown = visit.run(new MailOperations.Show(visit.field("user"), visit.field("id"), Optional.empty()));
         visit.show("mailMessage", Map.of("shown", shown));
     }
 
     private static void download(Visit visit) throws IOException {
-        JsonNode saved = visit.run("mail show", visit.arguments("user", "id").put("save", true));
+        JsonNode saved = visit.json(new PageRequest<>(
+                MailOperations.Show.class, visit.arguments("user", "id").put("save", true)));
         visit.download("message.eml", saved.path("save").binaryValue());
     }
 
     private void folders(Visit visit) throws IOException {
         User user = PeoplePages.online(visit, cluster);
-        List<Folder> all =
-                Results.list(visit.run("mail folders", visit.arguments().put("user", user.address())), Folder.class);
-        visit.show("userFolders", Map.of("user", user, "page", Paged.matching(visit, all, Folder::name)));
+        var all = visit.run(new MailOperations.ListFolders(user.address()));
+        visit.show(
+                "userFolders",
+                Map.of("user", user, "page", Paged.matching(visit, all, MailOperations.FolderSize::name)));
     }
 }

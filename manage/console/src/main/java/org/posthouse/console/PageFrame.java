@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.posthouse.admin.Caller;
-import org.posthouse.admin.Operations;
 import org.posthouse.admin.Permission;
+import org.posthouse.operations.Op;
+import org.posthouse.operations.OperationRequest;
 
 /// What every template knows of the request.
 ///
@@ -21,7 +22,6 @@ record PageFrame(
         String path,
         String query,
         Optional<Caller> caller,
-        Operations operations,
         ZonedDateTime now,
         String notice,
         String warning) {
@@ -48,8 +48,8 @@ record PageFrame(
     }
 
     /// Whether the caller may run an operation.
-    boolean offers(String operation) {
-        return may(operations.named(operation).permission());
+    boolean offers(Class<? extends OperationRequest<?>> operation) {
+        return may(operation.getAnnotation(Op.class).needs());
     }
 
     /// This page again, with its search.

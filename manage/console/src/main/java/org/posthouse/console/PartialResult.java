@@ -1,7 +1,6 @@
 package org.posthouse.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.posthouse.http.Problem;
 
 /// An operation's result, which lacks the part of any virtual server that did not answer.
@@ -10,9 +9,9 @@ import org.posthouse.http.Problem;
 /// @param problem `""` if the result is whole
 record PartialResult(JsonNode json, String problem) {
     /// @throws Problem if there is no result at all
-    static PartialResult of(Visit visit, String operation, ObjectNode arguments) {
+    static PartialResult of(Visit visit, PageRequest<?> request) {
         try {
-            return new PartialResult(visit.run(operation, arguments), "");
+            return new PartialResult(visit.json(request), "");
         } catch (Problem problem) {
             if (!problem.json().has("result")) {
                 throw problem;

@@ -3,7 +3,6 @@ package org.posthouse.console;
 import static org.posthouse.admin.Permission.MANAGE_PEOPLE;
 import static org.posthouse.admin.Permission.VIEW_PEOPLE;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +17,9 @@ import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.MailingList;
 import org.posthouse.directory.Delegates;
 import org.posthouse.http.Problem;
+import org.posthouse.operations.Done;
+import org.posthouse.operations.people.UserDetailOperations;
+import org.posthouse.operations.people.UserFileOperations;
 
 /// Users: the list and each one's page, read from this node's image.
 record PeoplePages(ClusterView cluster, UsageLookup usage) {
@@ -35,7 +37,7 @@ record PeoplePages(ClusterView cluster, UsageLookup usage) {
                 VIEW_PEOPLE,
                 visit -> visit.download(
                         "users.csv",
-                        visit.run("user export", visit.arguments())
+                        visit.json(PageRequest.of(new UserFileOperations.ExportUsers(false)))
                                 .path("message")
                                 .asText()));
     }
@@ -111,22 +113,21 @@ record PeoplePages(ClusterView cluster, UsageLookup usage) {
     private void rename(Visit visit) throws IOException {
         Authorization.require(visit.caller(), VIEW_PEOPLE);
         String storedAs = named(visit, cluster).storedAs();
-        JsonNode done = visit.run("user rename", visit.arguments("address", "new", "no-alias"));
+        Done done = visit.run(UserDetailOperations.Rename.class, visit.arguments("address", "new", "no-alias"));
         String page = cluster.currentImage().directory().users().values().stream()
                 .filter(user -> user.storedAs().equals(storedAs))
                 .findAny()
                 .map(user -> Text.url("/people/user", "address", user.address()))
                 .orElse("/people");
-        visit.redirect(page, Text.sentence(done.path("message").asText()));
+        visit.redirect(page, Text.sentence(done.message()));
     }
 
     private static void testPassword(Visit visit) {
         String then = Actions.then(visit);
-        JsonNode check = visit.run("user test-password", Actions.arguments(visit));
-        String reason = check.path("reason").asText();
-        if (!check.path("accepted").asBoolean()) {
-            throw new Problem(409, "the login would fail: " + reason);
+        var check = visit.run(UserDetailOperations.TestPassword.class, Actions.arguments(visit));
+        if (!check.accepted()) {
+            throw new Problem(409, "the login would fail: " + check.reason());
         }
-        visit.redirect(then, Text.sentence("the login would succeed: " + reason));
+        visit.redirect(then, Text.sentence("the login would succeed: " + check.reason()));
     }
 }

@@ -15,21 +15,10 @@ import java.util.Optional;
 import org.posthouse.admin.ClusterView;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.http.Problem;
+import org.posthouse.operations.flow.SieveOperations;
 
 /// Sieve scripts: a user's, and the administrators'.
 record RulePages(ClusterView cluster) {
-    /// A row of `sieve list --json`.
-    record Script(String owner, String name, int size, boolean active, Optional<Failure> lastError) {
-        record Failure(long seconds, String script, int line, String cause) {}
-
-        /// When an administrators' script runs.
-        String stage() {
-            String[] parts = owner.split(":", 2);
-            return (parts[0].equals("global") ? "when included" : parts[0] + " users’ rules")
-                    + (parts.length == 1 ? "" : ", in " + Text.address(parts[1]));
-        }
-    }
-
     void register(PageRoutes routes) {
         routes.get("/flow", VIEW_CLUSTER, this::ofAdministrators);
         routes.get("/flow/script", MANAGE_CLUSTER, visit -> edit(visit, visit.field("owner"), "/flow"));
@@ -41,27 +30,30 @@ record RulePages(ClusterView cluster) {
         routes.post("/scripts", Actions.adjusting(RulePages::upload));
     }
 
+    /// Says when an administrators' script runs.
+    static String stage(SieveOperations.Listed script) {
+        String[] parts = script.owner().split(":", 2);
+        return (parts[0].equals("global") ? "when included" : parts[0] + " users’ rules")
+                + (parts.length == 1 ? "" : ", in " + Text.address(parts[1]));
+    }
+
     private void ofAdministrators(Visit visit) {
-        visit.show("rules", Map.of("image", cluster.image(), "scripts", list(visit, visit.arguments())));
+        visit.show("rules", Map.of("image", cluster.image(), "scripts", list(visit, Optional.empty())));
     }
 
     private void ofUser(Visit visit) throws IOException {
         User user = PeoplePages.online(visit, cluster);
-        visit.show(
-                "userRules",
-                Map.of("user", user, "scripts", list(visit, visit.arguments().put("owner", user.address()))));
+        visit.show("userRules", Map.of("user", user, "scripts", list(visit, Optional.of(user.address()))));
     }
 
-    private static List<Script> list(Visit visit, ObjectNode arguments) {
-        return Results.list(visit.run("sieve list", arguments), Script.class);
+    private static List<SieveOperations.Listed> list(Visit visit, Optional<String> owner) {
+        return visit.run(new SieveOperations.ListAll(owner));
     }
 
     private static void edit(Visit visit, String owner, String back) {
         String name = visit.secret("name");
-        String source = visit.run(
-                        "sieve get", visit.arguments().put("owner", owner).put("name", name))
-                .path("script")
-                .asText();
+        String source = visit.run(new SieveOperations.Get(owner, Optional.of(name), Optional.empty()))
+                .script();
         visit.show("script", Map.of("owner", owner, "name", name, "source", source, "back", back));
     }
 
@@ -70,7 +62,7 @@ record RulePages(ClusterView cluster) {
         boolean replace = !visit.field("replace").isEmpty();
         String name = replace ? visit.secret("name") : visit.field("name");
         if (!replace
-                && list(visit, visit.arguments().put("owner", owner)).stream()
+                && list(visit, Optional.of(owner)).stream()
                         .anyMatch(script -> script.name().equals(name))) {
             throw new Problem(409, "there is already a script '" + name + "'; edit it, or choose another name");
         }

@@ -11,23 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.posthouse.http.Problem;
+import org.posthouse.operations.flow.TraceOperations;
 
 /// What became of messages. It shows addresses and Message-IDs, never subjects or content.
 final class TracePage {
     private static final int MESSAGES_MAX = 20;
     private static final List<String> FIELDS = List.of("q", "since", "until");
-
-    /// What `trace --paged --json` prints.
-    record Found(List<Message> messages, String next, long keptSince, List<String> gaps) {
-        record Message(String id, String sender, String from, String messageId, List<Step> steps) {
-            String title() {
-                String address = from.isEmpty() ? sender : from;
-                return "From " + (address.isEmpty() ? "<>" : address);
-            }
-        }
-
-        record Step(long millis, String where, String event, String text, List<String> recipients) {}
-    }
 
     private TracePage() {}
 
@@ -35,7 +24,12 @@ final class TracePage {
         routes.get("/trace", TRACE, TracePage::show);
     }
 
-    /// The same search from a cursor on, or with `""` from its start.
+    static String title(TraceOperations.Message message) {
+        String address = message.from().isEmpty() ? message.sender() : message.from();
+        return "From " + (address.isEmpty() ? "<>" : address);
+    }
+
+    /// The URL of this search from a cursor on, or with `""` from its start.
     static String url(Map<String, String> form, String next) {
         return Text.url(
                 "/trace?q=" + URLEncoder.encode(form.get("q"), UTF_8),
@@ -50,7 +44,7 @@ final class TracePage {
     /// An empty form that was sent asks for all mail.
     private static void show(Visit visit) {
         boolean sent = FIELDS.stream().anyMatch(visit.fields()::containsKey);
-        Optional<Found> found = sent ? Optional.of(search(visit)) : Optional.empty();
+        Optional<TraceOperations.Page> found = sent ? Optional.of(search(visit)) : Optional.empty();
         visit.show(
                 "trace",
                 Map.of(
@@ -62,7 +56,7 @@ final class TracePage {
                         visit.field("next").isEmpty()));
     }
 
-    private static Found search(Visit visit) {
+    private static TraceOperations.Page search(Visit visit) {
         ObjectNode arguments = visit.arguments("next").put("paged", true).put("max", MESSAGES_MAX);
         if (!visit.field("q").isEmpty()) {
             arguments.put("id-or-address", visit.field("q"));
@@ -82,6 +76,7 @@ final class TracePage {
                 throw new Problem(400, "'" + typed + "' is not a time like 2026-03-01T14:00");
             }
         }
-        return Results.one(visit.run("trace", arguments), Found.class);
+        return Results.one(
+                visit.json(new PageRequest<>(TraceOperations.Find.class, arguments)), TraceOperations.Page.class);
     }
 }

@@ -2,7 +2,6 @@ package org.posthouse.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +11,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.operations.people.UserOperations;
 
 /// Asks the owners for the space and last logins of the users on one page. The page does without them if the answer is
 /// late, so it also works during a failover and without a quorum.
@@ -43,10 +43,9 @@ final class UsageLookup {
         if (users.isEmpty() || !running.tryAcquire()) {
             return Map.of();
         }
-        ObjectNode arguments = visit.arguments();
-        users.stream().map(User::address).forEach(arguments.putArray("address")::add);
-        JsonNode rows = CompletableFuture.supplyAsync(
-                        () -> visit.run("user list", arguments), Thread::startVirtualThread)
+        var request = PageRequest.of(
+                new UserOperations.ListAll(users.stream().map(User::address).toList(), false));
+        JsonNode rows = CompletableFuture.supplyAsync(() -> visit.json(request), Thread::startVirtualThread)
                 .whenComplete((_, _) -> running.release())
                 .exceptionally(_ -> MissingNode.getInstance())
                 .completeOnTimeout(MissingNode.getInstance(), WAIT_MILLIS, TimeUnit.MILLISECONDS)

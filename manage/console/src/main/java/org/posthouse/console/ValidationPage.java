@@ -13,13 +13,12 @@ import org.posthouse.admin.ClusterView;
 import org.posthouse.admin.Operations;
 import org.posthouse.admin.Task;
 import org.posthouse.cluster.ClusterSettings;
+import org.posthouse.operations.support.ValidateOperations.Validate;
 import org.posthouse.support.Rule;
 import org.posthouse.support.Rules;
 
 /// The newest validation: that on schedule, or one that somebody started here or by the API.
 record ValidationPage(ClusterView cluster, Operations operations) {
-    private static final String VALIDATE = "validate";
-
     /// Part of what `validate --json` prints.
     record Report(long at, String level, List<Rule.Verdict> verdicts, List<String> survives) {
         /// A supported cluster can still break rules that matter.
@@ -41,15 +40,15 @@ record ValidationPage(ClusterView cluster, Operations operations) {
     void register(PageRoutes routes) {
         routes.get("/validation", VIEW_CLUSTER, this::show);
         routes.post("/validation", visit -> {
-            operations.start(visit.caller(), VALIDATE, visit.arguments());
+            visit.start(new PageRequest<>(Validate.class, visit.arguments()));
             visit.redirect("/validation");
         });
     }
 
     private void show(Visit visit) {
         Optional<Task> task = operations.tasks(visit.caller()).stream()
-                .filter(each ->
-                        each.operation().equals(VALIDATE) && each.arguments().isEmpty())
+                .filter(each -> each.operation().equals(PageRequest.name(Validate.class))
+                        && each.arguments().isEmpty())
                 .findFirst()
                 .map(newest -> operations.task(visit.caller(), newest.id()))
                 // The result of somebody else's task may be withheld.

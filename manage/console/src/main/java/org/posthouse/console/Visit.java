@@ -24,11 +24,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.posthouse.admin.Caller;
+import org.posthouse.admin.Operations;
 import org.posthouse.admin.Permission;
 import org.posthouse.admin.SignedIn;
+import org.posthouse.admin.Task;
 import org.posthouse.cluster.WebResource;
 import org.posthouse.http.HttpServer;
 import org.posthouse.http.Problem;
+import org.posthouse.operations.OperationRequest;
 
 /// One request of a browser, and its answer.
 final class Visit {
@@ -78,6 +81,11 @@ final class Visit {
         return secret(name).strip();
     }
 
+    /// A field, unless it is missing or empty.
+    Optional<String> optional(String name) {
+        return Optional.of(field(name)).filter(value -> !value.isEmpty());
+    }
+
     /// A field with the spaces around it.
     String secret(String name) {
         return fields().getOrDefault(name, "");
@@ -114,8 +122,29 @@ final class Visit {
     }
 
     /// Runs an operation in the caller's name: checked and audited as in the API.
-    JsonNode run(String operation, ObjectNode arguments) {
-        return routes.operations().run(caller(), operation, arguments);
+    <R> R run(OperationRequest<R> request) {
+        PageRequest<R> asked = PageRequest.of(request);
+        return asked.read(json(asked));
+    }
+
+    /// Runs an operation with arguments that are still text.
+    <R> R run(Class<? extends OperationRequest<R>> operation, ObjectNode arguments) {
+        PageRequest<R> asked = new PageRequest<>(operation, arguments);
+        return asked.read(json(asked));
+    }
+
+    /// Runs an operation, and returns all of its JSON: notes and downloads too.
+    JsonNode json(PageRequest<?> request) {
+        return routes.operations().run(caller(), request.name(), request.arguments());
+    }
+
+    /// Starts an operation in the background.
+    Task start(PageRequest<?> request) {
+        return routes.operations().start(caller(), request.name(), request.arguments());
+    }
+
+    Operations operations() {
+        return routes.operations();
     }
 
     /// Answers with a page.
@@ -130,7 +159,6 @@ final class Visit {
                 request.path().path(),
                 request.query().rawValue(),
                 caller,
-                routes.operations(),
                 ZonedDateTime.now(zone()),
                 notice,
                 SessionCookie.found(request).map(SignedIn::remark).orElse(""));

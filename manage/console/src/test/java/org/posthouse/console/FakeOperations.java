@@ -14,10 +14,21 @@ import org.posthouse.admin.Operation;
 import org.posthouse.admin.Operations;
 import org.posthouse.admin.Permission;
 import org.posthouse.admin.Task;
+import org.posthouse.compliance.RetentionPreview;
+import org.posthouse.delivery.rules.ScriptError;
+import org.posthouse.delivery.trace.TraceLine;
 import org.posthouse.http.Problem;
 import org.posthouse.monitoring.Alert;
 import org.posthouse.monitoring.Receiver;
 import org.posthouse.monitoring.Trouble;
+import org.posthouse.operations.flow.SieveOperations;
+import org.posthouse.operations.flow.TraceOperations;
+import org.posthouse.operations.people.UserFileOperations;
+import org.posthouse.operations.people.UserImport;
+import org.posthouse.operations.store.MailOperations;
+import org.posthouse.operations.store.RetentionOperations;
+import org.posthouse.services.checks.DnsFinding;
+import org.posthouse.services.checks.ZoneRecords;
 import org.posthouse.transport.QueueView;
 
 /// Notes what is run. Its messages have [#HOSTILE] wherever a stranger chooses the text.
@@ -32,10 +43,7 @@ final class FakeOperations implements Operations {
 
     @Override
     public Operation named(String name) {
-        Permission needed = name.equals("user password")
-                ? Permission.RESET_PASSWORD
-                : name.matches("(user|mailbox|send-as).*") ? Permission.MANAGE_PEOPLE : Permission.MANAGE_CLUSTER;
-        return new Operation(name, "", needed, true, false, List.of(), MissingNode::getInstance);
+        return new Operation(name, "", Permission.MANAGE_CLUSTER, true, false, List.of(), MissingNode::getInstance);
     }
 
     @Override
@@ -57,15 +65,15 @@ final class FakeOperations implements Operations {
                                 List.of(new QueueView.Recipient(HOSTILE, HOSTILE, HOSTILE, 90))));
                     case "trace" ->
                         ownerDown
-                                ? new TracePage.Found(List.of(), "", 0, List.of("n2 does not answer"))
-                                : new TracePage.Found(
-                                        List.of(new TracePage.Found.Message(
+                                ? new TraceOperations.Page(List.of(), "", 0, List.of("n2 does not answer"))
+                                : new TraceOperations.Page(
+                                        List.of(new TraceOperations.Message(
                                                 "a1",
                                                 "x" + HOSTILE,
                                                 HOSTILE,
                                                 HOSTILE,
-                                                List.of(new TracePage.Found.Step(
-                                                        0, "n1", "deferred", HOSTILE, several)))),
+                                                List.of(new TraceLine(
+                                                        0, "a1", "n1", "deferred", "", HOSTILE, several, "", "")))),
                                         "1-1-1",
                                         1,
                                         several);
@@ -73,16 +81,15 @@ final class FakeOperations implements Operations {
                         arguments.has("check")
                                 ? Map.of(
                                         "records",
-                                        List.of(new DnsPages.Finding("MX", HOSTILE, "wrong", HOSTILE, HOSTILE)))
-                                : List.of(new DnsPages.Section(
-                                        "MX",
-                                        false,
-                                        several,
-                                        List.of(new DnsPages.Section.Entry(HOSTILE, "MX", HOSTILE)),
-                                        HOSTILE));
+                                        List.of(new DnsFinding(
+                                                "MX", HOSTILE, DnsFinding.State.WRONG, HOSTILE, HOSTILE)))
+                                : List.of(new ZoneRecords.Section(
+                                        "MX", false, several, List.of(new ZoneRecords.Entry(HOSTILE, "MX", HOSTILE))));
                     case "alert list" ->
-                        new AlertPages.Listed(
+                        Map.of(
+                                "receivers",
                                 List.of(new Receiver("ops", false, HOSTILE, Trouble.Severity.WARNING, 0, null)),
+                                "alerts",
                                 List.of(new Alert(
                                         new Trouble("queue", Trouble.Severity.WARNING, HOSTILE, 0, "", ""), 1, 0)));
                     case "quarantine list" ->
@@ -102,8 +109,15 @@ final class FakeOperations implements Operations {
                                 "recipients",
                                 several));
                     case "user import" ->
-                        new ImportPages.Plan(
-                                1, 0, 0, 1, List.of(new ImportPages.Plan.Row(2, HOSTILE, "error", several)), several);
+                        new UserFileOperations.Report(
+                                "csv",
+                                false,
+                                1,
+                                0,
+                                0,
+                                1,
+                                List.of(new UserImport.Outcome(2, HOSTILE, "error", several)),
+                                several);
                     case "user list" -> {
                         if (ownerDown) {
                             throw new Problem(503, "no answer");
@@ -111,28 +125,24 @@ final class FakeOperations implements Operations {
                         yield List.of(Map.of("address", "ann@example.org", "usedBytes", 2048));
                     }
                     case "mail search", "mail remove" ->
-                        new MailSearchPages.Found(
+                        new MailOperations.Found(
                                 1,
                                 9,
                                 1,
                                 several,
-                                List.of(new MailSearchPages.Match(
+                                List.of(new MailOperations.Match(
                                         "ann@example.org", "1-1", HOSTILE, false, 0, 9, HOSTILE, HOSTILE)));
-                    case "mail jobs" -> List.of(new MailSearchPages.Job("j1", HOSTILE, 0, "running", 1, 0));
+                    case "mail jobs" -> List.of(new MailOperations.RemovalJob("j1", HOSTILE, 0, "running", 1, 0));
                     case "retention set", "retention remove" ->
-                        new RetentionPages.Effect(
+                        new RetentionOperations.Effect(
                                 arguments.has("yes"),
                                 1,
                                 9,
                                 1,
-                                List.of(new RetentionPages.Effect.Expiring("ann@example.org", HOSTILE, 30, 1, 9)));
+                                List.of(new RetentionPreview.Expiring("ann@example.org", HOSTILE, 30, 1, 9)));
                     case "sieve list" ->
-                        List.of(new RulePages.Script(
-                                "before",
-                                "main",
-                                9,
-                                true,
-                                Optional.of(new RulePages.Script.Failure(0, "main", 1, HOSTILE))));
+                        List.of(new SieveOperations.Listed(
+                                "before", "main", 9, true, Optional.of(new ScriptError(0, "main", 1, "", HOSTILE))));
                     case "scan engines", "scan lessons", "sender list", "journal list" -> List.of();
                     case "user remove" -> throw new Problem(409, "there is no user " + HOSTILE);
                     default -> Map.of("done", true, "message", "added " + HOSTILE);

@@ -31,6 +31,8 @@ public record Declaration(Class<?> type, Op op, List<Argument> arguments) {
             List.of(),
             Optional.empty());
 
+    private static final List<Object> NOT_GIVEN = List.of(Optional.empty(), List.of(), false, "");
+
     /// @param json missing if it was not wanted
     public record Finished(int exitStatus, JsonNode json) {}
 
@@ -111,6 +113,31 @@ public record Declaration(Class<?> type, Op op, List<Argument> arguments) {
         return create(
                 type,
                 arguments.stream().map(each -> each.value(given.get(each))).iterator());
+    }
+
+    /// The arguments of a request record as the API takes them. Values that count as not given are left out: an empty
+    /// `Optional` or list, `false`, and an empty string outside an `Optional`.
+    ///
+    /// @throws IllegalArgumentException if an argument has a parser, because its value cannot be written as text
+    // again
+    public static ObjectNode jsonArguments(Object request) {
+        ObjectNode arguments = JsonMappers.DATA.createObjectNode();
+        for (RecordComponent each : request.getClass().getRecordComponents()) {
+            Object value = reflect(() -> {
+                each.getAccessor().setAccessible(true);
+                return each.getAccessor().invoke(request);
+            });
+            if (!each.isAnnotationPresent(Arg.class)) {
+                arguments.setAll(jsonArguments(value));
+            } else if (!NOT_GIVEN.contains(value)) {
+                Argument argument = new Argument(each, each.getAnnotation(Arg.class));
+                if (argument.parsed()) {
+                    throw new IllegalArgumentException(argument.name() + " must be passed as text");
+                }
+                arguments.set(argument.name(), JsonMappers.DATA.valueToTree(value));
+            }
+        }
+        return arguments;
     }
 
     private <R> Finished finish(OperationRequest<R> request, Invocation call, boolean formatted) throws IOException {

@@ -26,7 +26,7 @@ import org.posthouse.services.text.TextTable;
 @Topic(name = "role", help = "Make users administrators in the console.")
 public final class RoleOperations {
     /// To which a role or token is limited.
-    record Domains(
+    public record Domains(
             @Arg(value = "--domain DOMAIN", help = "Limit domain, help-desk or compliance to these domains.")
             List<String> typed) {
         Grant grant(ClusterImage image, String role) {

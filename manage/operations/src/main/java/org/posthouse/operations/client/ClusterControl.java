@@ -375,11 +375,6 @@ public final class ClusterControl implements AutoCloseable {
         Authorization.requireFullOperator(operator(), restriction);
     }
 
-    /// Whether that is a restricted operator.
-    public boolean restricted() {
-        return !LinkServices.nodesAndFullOperators(operator());
-    }
-
     /// For whom the command runs; empty at the command line.
     public Optional<Caller> caller() {
         return remote.map(RemoteCall::caller);

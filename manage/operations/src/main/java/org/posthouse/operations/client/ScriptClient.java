@@ -2,6 +2,7 @@ package org.posthouse.operations.client;
 
 import java.io.IOException;
 import java.util.Base64;
+import org.posthouse.admin.Restriction;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.delivery.rules.ScriptCalls;
@@ -12,9 +13,7 @@ public record ScriptClient(ClusterControl control, DirectoryImage.User user) {
     public static ScriptClient of(ClusterControl control, String typed) throws IOException {
         ClusterImage image = control.image();
         Failures.requireLevel(image, ClusterImage.RULES_LEVEL, "Sieve");
-        if (control.restricted()) {
-            throw Failures.refused("a restricted operator may not read or change users' scripts");
-        }
+        control.require(Restriction.USER_SCRIPTS);
         String address = Accounts.address(image, typed);
         control.requireAccount(address);
         return new ScriptClient(control, Accounts.existing(image, address));

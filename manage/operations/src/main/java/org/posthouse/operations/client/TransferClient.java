@@ -1,6 +1,7 @@
 package org.posthouse.operations.client;
 
 import java.io.IOException;
+import org.posthouse.admin.Restriction;
 import org.posthouse.calls.Calls;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
@@ -16,9 +17,7 @@ public final class TransferClient {
     ///
     /// @throws IOException for a restricted operator, whom no owner would answer
     public static Calls calls(ClusterControl control) throws IOException {
-        if (control.restricted()) {
-            throw new IOException("a restricted operator may not read or write users' mail");
-        }
+        control.require(Restriction.USER_MAIL);
         return control.calls().waiting(Calls.BULK_PATIENCE).startingFrom(control.image());
     }
 
