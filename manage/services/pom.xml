@@ -4,22 +4,15 @@
   <parent><groupId>org.posthouse</groupId><artifactId>posthouse</artifactId><version>0.3.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>services</artifactId>
   <dependencies>
-    <dependency><groupId>org.posthouse</groupId><artifactId>managesieve</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>jobs</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>agent</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>certificates</artifactId></dependency>
-    <dependency><groupId>org.posthouse</groupId><artifactId>frontend</artifactId></dependency>
-    <dependency><groupId>org.posthouse</groupId><artifactId>fulltext</artifactId></dependency>
-    <dependency><groupId>org.posthouse</groupId><artifactId>imap</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>smtp</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>transport</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>quarantine</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>monitoring</artifactId></dependency>
-    <dependency><groupId>org.posthouse</groupId><artifactId>backup</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>admin</artifactId></dependency>
-    <dependency><groupId>org.posthouse</groupId><artifactId>compliance</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>nntp</artifactId></dependency>
-    <dependency><groupId>org.posthouse</groupId><artifactId>directory</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>mailstore</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>replication</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>wire</artifactId></dependency>
@@ -28,7 +21,6 @@
     <dependency><groupId>org.posthouse</groupId><artifactId>resources</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>cluster</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>support</artifactId></dependency>
-    <dependency><groupId>org.posthouse</groupId><artifactId>mail</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>

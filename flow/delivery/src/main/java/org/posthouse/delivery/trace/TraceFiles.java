@@ -26,7 +26,7 @@ final class TraceFiles {
     private final Path folder;
     private final long fileBytes;
     private final int filesMax;
-    /// Of the full files that a search has come to.
+    /// The indexes of the full files that a search has reached.
     private final Map<Long, TraceFileIndex> indexes = new ConcurrentHashMap<>();
 
     private long newest = -1; // until it is looked up
@@ -114,7 +114,7 @@ final class TraceFiles {
         return List.copyOf(best.descendingMap().values());
     }
 
-    /// From when on it has steps, in milliseconds since 1970; 0 if it has none.
+    /// Returns the time of the oldest step, in milliseconds since 1970; 0 if it has none.
     long begins() throws IOException {
         for (long number : numbers().reversed()) {
             try (BufferedReader in = open(number)) {

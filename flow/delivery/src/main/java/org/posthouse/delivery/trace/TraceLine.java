@@ -35,7 +35,7 @@ public record TraceLine(
 
     private static final String LOGIN = "logged in as ";
 
-    /// Without From and Message-ID.
+    /// Creates a line without From and Message-ID.
     public TraceLine(
             long millis, String id, String where, String event, String sender, String text, List<String> recipients) {
         this(millis, id, where, event, sender, text, recipients, "", "");
@@ -52,7 +52,7 @@ public record TraceLine(
                 step.recipients());
     }
 
-    /// Empty for what is none, such as the half of one that a crash left.
+    /// Parses a line; empty if it is malformed, such as half a line that a crash left.
     public static Optional<TraceLine> parse(String line) {
         List<String> fields = List.of(line.split("\t", -1));
         if (fields.size() < FIELDS) {
@@ -78,7 +78,7 @@ public record TraceLine(
         }
     }
 
-    /// With its line end.
+    /// Appends the line with its line end.
     void appendTo(StringBuilder out) {
         out.append(millis);
         List.of(id, where, event, sender).forEach(each -> field(out, each, ADDRESS_CHARS_MAX));
@@ -141,7 +141,7 @@ public record TraceLine(
         });
     }
 
-    /// What an index has for a term; empty if that is too short.
+    /// Returns a term's key in an index; empty if the term is too short.
     static Optional<String> key(String term) {
         if (term.contains("@")) {
             return Optional.of(term);

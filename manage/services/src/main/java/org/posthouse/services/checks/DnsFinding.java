@@ -10,7 +10,7 @@ import org.posthouse.wire.LogText;
 
 /// What a look at DNS has found of one record.
 ///
-/// @param record of which kind: `MX`, `SPF` ...
+/// @param record the kind of record: `MX`, `SPF` ...
 /// @param found what is there, and what to do about it
 /// @param effect what happens because of it; `""` if all is well
 public record DnsFinding(String record, String name, State state, String found, String effect) {
@@ -18,7 +18,7 @@ public record DnsFinding(String record, String name, State state, String found, 
     /// The worse, the later.
     public enum State {
         OK,
-        /// Not there, and mail flows without it.
+        /// The record is missing, but mail flows without it.
         OPTIONAL,
         UNKNOWN,
         MISSING,
@@ -40,14 +40,14 @@ public record DnsFinding(String record, String name, State state, String found, 
 
     /// A record that is being looked at.
     ///
-    /// @param effect of its not being right
+    /// @param effect what happens while the record is wrong
     public record Subject(String record, String name, String effect) {
         public DnsFinding is(State state, String found) {
             return new DnsFinding(
                     record, name, state, found, state == State.OK || state == State.UNKNOWN ? "" : effect);
         }
 
-        /// Of an answer without records. A failed query is never taken for a missing record.
+        /// Judges an answer without records. A failed query is never taken for a missing record.
         public DnsFinding lacking(MailDns.Answer<?> answer, State absent) {
             return answer instanceof MailDns.Answer.Failed<?> failed
                     ? is(State.UNKNOWN, "DNS does not answer: " + failed.why())

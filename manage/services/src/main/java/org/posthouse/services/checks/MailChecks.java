@@ -41,7 +41,7 @@ record MailChecks(
         WayOut way,
         Dialer dialer,
         Tool tool) {
-    /// Always there: whoever reaches neither is blocked.
+    /// These domains are always up, so a node that reaches neither is blocked.
     static final List<String> LARGE_RECEIVERS = List.of("gmail.com", "outlook.com");
 
     private static final String FOREIGN = "relay-test.example";

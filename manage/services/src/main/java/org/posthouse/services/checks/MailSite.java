@@ -21,7 +21,7 @@ import org.posthouse.transport.HostNames;
 /// @param hosts the names of its mail servers, each with its addresses as far as they are known
 /// @param sources from where mail leaves; none if all goes through a smart host
 /// @param smartHosts those that bring mail to the world
-/// @param ports of the front ends, by service
+/// @param ports the front ends' ports, by service
 /// @param chains the certificates that other servers are shown, each chain with the server's own first
 /// @param clientHost the name for mail programs, if one is set
 public record MailSite(
@@ -63,7 +63,7 @@ public record MailSite(
                 Optional.of(image.settings().get(MailSettings.CLIENT_HOST)).filter(name -> !name.isEmpty()));
     }
 
-    /// What mail programs connect to.
+    /// Returns the names that mail programs connect to.
     List<String> clientHosts() {
         return clientHost.map(List::of).orElse(List.copyOf(hosts.keySet()));
     }

@@ -104,7 +104,7 @@ public record SendingChecks(MailDns dns, List<Source> sources) {
         return spf(new Subject(SPF, domain, SPAM), sources);
     }
 
-    /// The same of the names in HELO, which count for mail without a sender (RFC 7208 section 2.4).
+    /// Checks SPF for the names in HELO, which count for mail without a sender (RFC 7208 section 2.4).
     public List<DnsFinding> heloSpf() {
         return sources.stream()
                 .filter(source -> source.helo().contains("."))

@@ -20,7 +20,7 @@ import org.posthouse.transport.PortInspection;
 /// @param receiving whether it is for other servers, and not for users
 record SmtpPort(String owner, boolean receiving, PortInspection.Port port) {
 
-    /// Those of all front ends that are up, and those that this node's virtual servers have themselves.
+    /// Returns the ports of all front ends that are up, and of the virtual servers that this node owns.
     ///
     /// @param listen the address on which the latter listen
     static List<SmtpPort> all(NodeAgent agent, String listen) {

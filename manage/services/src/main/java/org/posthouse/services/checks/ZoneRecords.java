@@ -31,7 +31,7 @@ public record ZoneRecords(String domain, MailSite site, Map<String, String> keys
     ///
     /// @param name without the dot at its end
     public record Entry(String name, String type, String value) {
-        /// As a zone file has it: a text in pieces of 255 characters, which are read as one.
+        /// Formats the value for a zone file: a text comes in pieces of 255 characters, which are read as one.
         public String line() {
             return name + ". " + type + " "
                     + (type.equals("TXT")
@@ -45,7 +45,7 @@ public record ZoneRecords(String domain, MailSite site, Map<String, String> keys
     /// @param name such as `SPF`
     /// @param notes lines; the first says what they are for, and indented ones quote a file
     public record Section(String name, boolean optional, List<String> notes, List<Entry> entries) {
-        /// For a zone file.
+        /// Formats the record for a zone file.
         @JsonProperty
         public String text() {
             return Stream.concat(

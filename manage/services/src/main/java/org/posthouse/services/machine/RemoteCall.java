@@ -16,7 +16,7 @@ public record RemoteCall(
 
     public static final ScopedValue<RemoteCall> CURRENT = ScopedValue.newInstance();
 
-    /// Empty on the command line.
+    /// Returns the call that this thread serves; empty on the command line.
     public static Optional<RemoteCall> current() {
         return CURRENT.isBound() ? Optional.of(CURRENT.get()) : Optional.empty();
     }

@@ -87,7 +87,7 @@ public final class ServingNode implements ClusterView {
         return workplace;
     }
 
-    /// As [NodeSetup#trial].
+    /// Returns [NodeSetup#trial].
     public Optional<Path> trial() {
         return setup.trial();
     }
