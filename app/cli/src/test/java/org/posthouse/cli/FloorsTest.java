@@ -53,7 +53,19 @@ public class FloorsTest {
             "org\\.posthouse\\.(wire\\.TrustedClock|jobs\\.Background)\\.system"));
 
     /// The classes of simulated modules that may use the system's clock or threads, each with the reason.
-    private static final Map<String, String> OWN_CLOCK_OR_THREADS = Map.of();
+    private static final Map<String, String> OWN_CLOCK_OR_THREADS = Map.ofEntries(
+            Map.entry("StoreRuntime", "hands the real ones to a store that is given no others"),
+            Map.entry("WriteBehind", "forces real files to disk"),
+            Map.entry("Processors", "measures the real load"),
+            Map.entry("WorkBudget", "yields its carrier thread"),
+            Map.entry("TableDates", "completes two-digit years in a file on the operator's machine"),
+            Map.entry("S3Storage", "signs and retries requests to a real server"),
+            Map.entry("CommandEngine", "reads from a child process"),
+            Map.entry("Icap", "writes to a socket while it reads"),
+            Map.entry("Deadline", "limits waits for a scanner's socket"),
+            Map.entry("Samples", "dates test messages for real scanners"),
+            Map.entry("TimedCheck", "limits waits for DNS"),
+            Map.entry("Trace", "stamps log lines"));
 
     private static final Pattern IMPURE_TYPES = Pattern.compile("java\\.io\\.(File|RandomAccess|Print|Console).*"
             + "|java\\.nio\\.(file|channels)\\..*"
@@ -81,6 +93,15 @@ public class FloorsTest {
             Map.entry(
                     "com.fasterxml.jackson.databind",
                     List.of(
+                            "wire",
+                            "link",
+                            "feature",
+                            "compliance",
+                            "delivery",
+                            "quarantine",
+                            "session",
+                            "http",
+                            "certificates",
                             "directory",
                             "scan",
                             "monitoring",

@@ -20,6 +20,7 @@ public final class CalendarScheduler {
     private final InstantSource clock;
     private final RandomGenerator random;
     private final ServerCalls calls;
+    private final Background background;
     private final Dispatcher dispatcher;
     private final InvitationFiler filer;
     private final Availability availability;
@@ -37,6 +38,7 @@ public final class CalendarScheduler {
         this.clock = clock;
         this.random = random;
         calls = new ServerCalls(transport);
+        this.background = background;
         dispatcher = new Dispatcher(this, mailer, background);
         filer = new InvitationFiler(this);
         availability = new Availability(this);
@@ -52,6 +54,10 @@ public final class CalendarScheduler {
 
     public People people() {
         return people.get();
+    }
+
+    public Background background() {
+        return background;
     }
 
     public InstantSource clock() {

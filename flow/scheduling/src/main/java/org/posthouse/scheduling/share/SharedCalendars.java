@@ -8,12 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.stream.Gatherers;
+import java.util.concurrent.ConcurrentHashMap;
 import org.posthouse.calendars.CollectionChange;
 import org.posthouse.calendars.CollectionId;
 import org.posthouse.calendars.CollectionSettings;
 import org.posthouse.calendars.UserCollections;
 import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.jobs.Parallel;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.mailstore.records.RecordKind;
@@ -128,19 +129,17 @@ public final class SharedCalendars {
                 .ifPresent(owner -> known.put(owner, offer)));
         Map<String, String> changed = new HashMap<>();
         List<Shared> all = new ArrayList<>();
-        known.entrySet().stream()
-                .gather(Gatherers.mapConcurrent(
-                        OWNERS_AT_ONCE,
-                        each -> Map.entry(
-                                each.getKey(), current(each.getKey(), reader).orElse(each.getValue()))))
-                .toList()
-                .forEach(each -> {
-                    Offer offer = each.getValue();
-                    if (!offer.withoutTags().equals(known.get(each.getKey()))) {
-                        changed.putAll(SHARERS.putting(SharedName.keyOf(each.getKey()), offer.withoutTags()));
-                    }
-                    offer.calendars.forEach(calendar -> all.add(new Shared(each.getKey(), calendar)));
-                });
+        Map<User, Offer> answered = new ConcurrentHashMap<>();
+        Parallel.forEach(
+                scheduler.background(), known.keySet().stream(), OWNERS_AT_ONCE, owner -> current(owner, reader)
+                        .ifPresent(offer -> answered.put(owner, offer)));
+        known.forEach((owner, before) -> {
+            Offer offer = answered.getOrDefault(owner, before);
+            if (!offer.withoutTags().equals(before)) {
+                changed.putAll(SHARERS.putting(SharedName.keyOf(owner), offer.withoutTags()));
+            }
+            offer.calendars.forEach(calendar -> all.add(new Shared(owner, calendar)));
+        });
         own.records(SHARERS).write(changed);
         return all;
     }
