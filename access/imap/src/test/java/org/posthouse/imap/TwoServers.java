@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import org.posthouse.feature.DirectNodes;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.ObjectNumbers;
 import org.posthouse.mailstore.StoreException;
@@ -39,7 +40,7 @@ final class TwoServers extends ServerMap implements AutoCloseable {
     private final ServerSocket door;
 
     TwoServers() {
-        super(new BareImapNode(), store -> store);
+        super(DirectNodes.bareNode(), store -> store);
         try {
             door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         } catch (IOException e) {

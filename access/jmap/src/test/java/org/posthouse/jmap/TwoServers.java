@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.posthouse.feature.DirectNodes;
 import org.posthouse.imap.search.RemoteText;
 import org.posthouse.jmap.index.EmailIndexes;
 import org.posthouse.jmap.sending.Sending;
@@ -51,7 +52,7 @@ final class TwoServers extends ServerMap implements AutoCloseable {
     private volatile ClusterStores stores;
 
     TwoServers() {
-        super(new BareJmapNode(), store -> store);
+        super(DirectNodes.bareNode(), store -> store);
         connect();
     }
 

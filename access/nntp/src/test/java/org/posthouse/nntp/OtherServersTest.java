@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.feature.DirectNodes;
 import org.posthouse.folders.FolderChanges;
 import org.posthouse.folders.FolderRole;
 import org.posthouse.folders.PublicFolder;
@@ -39,7 +40,7 @@ class OtherServersTest extends ServerMap {
     private PublicFolder far;
 
     OtherServersTest() {
-        super(new BareNewsNode(), store -> store);
+        super(DirectNodes.bareNode(), store -> store);
     }
 
     @BeforeEach

@@ -6,29 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.posthouse.calls.CallRoutes;
-import org.posthouse.calls.Calls;
 import org.posthouse.calls.OwnerUnavailableException;
-import org.posthouse.cluster.ClusterImage;
-import org.posthouse.cluster.OpenEpoch;
 import org.posthouse.cluster.change.Command;
-import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.delivery.SpoolSpace;
-import org.posthouse.feature.LocalNode;
+import org.posthouse.feature.DirectNode;
 import org.posthouse.jobs.Background;
-import org.posthouse.link.Link;
-import org.posthouse.link.LinkServices;
 import org.posthouse.link.Opening;
 import org.posthouse.link.call.CallContext;
 import org.posthouse.link.call.CallOffer;
@@ -37,30 +27,37 @@ import org.posthouse.link.call.CallRefusedException.Reason;
 import org.posthouse.link.call.Codec;
 import org.posthouse.link.call.RequestCodec;
 import org.posthouse.mail.Flags;
-import org.posthouse.mailstore.MailStore;
 import org.posthouse.quarantine.QuarantineControl.Changed;
-import org.posthouse.wire.TrustedClock;
 
 /// Requests to an owner that is lost halfway, and whose heir takes over while the caller pauses.
-class QuarantineCallTest extends QuarantineFixture implements LocalNode, CallRoutes, Background {
+class QuarantineCallTest extends QuarantineFixture implements Background {
     private static final QuarantineFilter OFFERS = about("offer", "");
 
-    private LinkServices services;
+    private final DirectNode node = new DirectNode(nodes, "n1") {
+        @Override
+        public Background background() {
+            return QuarantineCallTest.this;
+        }
+
+        @Override
+        public Reply submit(Command command, Duration within) {
+            throw new AssertionError("the quarantine submits no commands");
+        }
+    };
     private boolean owned = true;
     private int takeovers;
 
     @BeforeEach
     void serve() throws IOException {
-        apply(new Event.OpenRecorded("vs1", "n1", new OpenEpoch(1, image.version()), 0));
-        services = new LinkServices();
-        new Quarantines(this, this, new SpoolSpace(folder.resolve("spool"), SpoolSpace.Limits.DEFAULT))
-                .calls()
-                .forEach(offer -> offer.register(services));
+        nodes.foldersIn(folder).storesBy((_, _) -> Optional.of(losing).filter(_ -> owned));
+        nodes.open("vs1", "n1");
+        nodes.serve(
+                "n1", new Quarantines(node, this, new SpoolSpace(folder.resolve("spool"), SpoolSpace.Limits.DEFAULT)));
         hold("offer", "spam", ANN);
     }
 
     private <R> R ask(QuarantineRequest<R> request, Class<R> type) throws IOException {
-        return QuarantineCall.ask(calls(), "vs1", "root", request, type);
+        return QuarantineCall.ask(node.calls(), "vs1", "root", request, type);
     }
 
     @Test
@@ -101,7 +98,8 @@ class QuarantineCallTest extends QuarantineFixture implements LocalNode, CallRou
 
     @Test
     void aRestrictedOperatorCannotReadMail() {
-        var handler = CallOffer.handlerIn(services, QuarantineCall.CALL).orElseThrow();
+        var handler = CallOffer.handlerIn(nodes.services("n1").orElseThrow(), QuarantineCall.CALL)
+                .orElseThrow();
         var caller = new CallContext("restricted-operator:help", Optional.empty(), Map.of());
         assertThatThrownBy(() ->
                         handler.answer(caller, new QuarantineCall("vs1", "", new QuarantineRequest.Read("id", 0))))
@@ -156,90 +154,5 @@ class QuarantineCallTest extends QuarantineFixture implements LocalNode, CallRou
     @Override
     public void startHeavy(String name, Runnable work) {
         work.run();
-    }
-
-    @Override
-    public String name() {
-        return "n1";
-    }
-
-    @Override
-    public Path folder() {
-        return folder;
-    }
-
-    @Override
-    public ClusterImage image() {
-        return image;
-    }
-
-    @Override
-    public ClusterImage newestImage(Duration within) {
-        return image;
-    }
-
-    @Override
-    public void onImage(Consumer<ClusterImage> listener) {
-        listener.accept(image);
-    }
-
-    @Override
-    public Reply submit(Command command, Duration within) {
-        throw new AssertionError("the quarantine submits no commands");
-    }
-
-    @Override
-    public boolean coordinates() {
-        return false;
-    }
-
-    @Override
-    public boolean stopped() {
-        return false;
-    }
-
-    @Override
-    public Optional<MailStore> store(String virtualServer) {
-        return Optional.of(losing).filter(_ -> owned);
-    }
-
-    @Override
-    public Calls calls() {
-        return new Calls(this, this);
-    }
-
-    @Override
-    public List<Link> peers() {
-        return List.of();
-    }
-
-    @Override
-    public List<Link> nodes() {
-        return List.of();
-    }
-
-    @Override
-    public Optional<Link> link(String node) {
-        return Optional.empty();
-    }
-
-    @Override
-    public Optional<Self> self() {
-        return Optional.of(new Self("n1", services));
-    }
-
-    @Override
-    public TrustedClock clock() {
-        return TrustedClock.system();
-    }
-
-    @Override
-    public RandomGenerator random() {
-        return RandomGenerator.getDefault();
-    }
-
-    @Override
-    public Background background() {
-        return this;
     }
 }

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FirstPlan;
-import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.coordinator.Coordinator;
@@ -35,6 +34,7 @@ import org.posthouse.delivery.Heading;
 import org.posthouse.delivery.Incident;
 import org.posthouse.delivery.RecipientPlace;
 import org.posthouse.directory.Directory;
+import org.posthouse.feature.DirectNodes;
 import org.posthouse.jobs.Background;
 import org.posthouse.login.Sasl;
 import org.posthouse.login.ScramSalt;
@@ -84,7 +84,7 @@ abstract class QuarantineFixture implements AddressBook, VirusScanner {
             new TrustedClock(() -> now.plus(clockError).toEpochMilli(), () -> now.toEpochMilli());
     String virus = "unknown so far";
     boolean idle = true;
-    ClusterImage image;
+    final DirectNodes nodes = new DirectNodes(ClusterImage.EMPTY);
     Runnable duringScan = () -> {};
     final List<String> scanned = new ArrayList<>();
     final AtomicInteger entriesLeft = new AtomicInteger();
@@ -218,7 +218,7 @@ abstract class QuarantineFixture implements AddressBook, VirusScanner {
     }
 
     Site site() {
-        return new Site("vs1", () -> image, this, folder);
+        return new Site("vs1", nodes::image, this, folder);
     }
 
     static List<String> users() {
@@ -226,32 +226,32 @@ abstract class QuarantineFixture implements AddressBook, VirusScanner {
     }
 
     void apply(Event event) {
-        image = image.apply(new Change(image.version(), 0, List.of(event))).image();
+        nodes.apply(event);
     }
 
     private void createCluster() {
         var resources = List.of(
                 new FirstPlan.PlannedResource("storage", "storage-group", new TreeMap<>(), List.of()),
                 new FirstPlan.PlannedResource("transport", "transport", new TreeMap<>(), List.of("storage")));
-        var nodes = Stream.of(1, 2, 3)
+        var planned = Stream.of(1, 2, 3)
                 .map(n -> new FirstPlan.PlannedNode("n" + n, "127.0.0." + n, 1, 2, ""))
                 .toList();
-        image = new FirstPlan(
+        nodes.replaceImage(new FirstPlan(
                         "id",
                         "test",
-                        nodes,
+                        planned,
                         List.of(new FirstPlan.PlannedServer("vs1", resources)),
                         List.of("example.org"))
-                .image(0);
+                .image(0));
         users().forEach(user -> apply(new Event.UserPut(new DirectoryImage.User(user, "", "vs1", true, 0))));
-        Coordinator.decide(image, new Command.SetClusterProperty("notify-language", "en," + BOB + ":de-ch"), 0)
+        Coordinator.decide(nodes.image(), new Command.SetClusterProperty("notify-language", "en," + BOB + ":de-ch"), 0)
                 .events()
                 .forEach(this::apply);
     }
 
     @Override
     public RecipientPlace locate(String address) {
-        return RecipientPlace.of(Directory.resolve(image.directory(), address));
+        return RecipientPlace.of(Directory.resolve(nodes.image().directory(), address));
     }
 
     @Override

@@ -158,7 +158,7 @@ class QuarantineTest extends QuarantineFixture {
     @Test
     void aReleaseIsJournaled() {
         var rule = UpdateRegistry.Write.put(JournalRules.TABLE, "@example.org", "in@archive.example");
-        image = new RegistryUpdated(List.of(rule), "").applyTo(image, 1, 0);
+        nodes.replaceImage(new RegistryUpdated(List.of(rule), "").applyTo(nodes.image(), 1, 0));
         hold("offer", "spam", ANN);
         twice(1, () -> control.release(about("offer", ""), "", false, "root"));
         assertThat(subjects(ANN)).containsExactly("offer");

@@ -1,7 +1,5 @@
 package org.posthouse.admin;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -9,35 +7,23 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
-import org.posthouse.calls.Calls;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FirstPlan;
-import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Command;
-import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.change.UpdateRegistry;
-import org.posthouse.cluster.coordinator.Coordinator;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.directory.Directory;
 import org.posthouse.directory.PasswordVerifier;
 import org.posthouse.directory.StoredPassword;
-import org.posthouse.feature.LocalNode;
+import org.posthouse.feature.DirectNode;
+import org.posthouse.feature.DirectNodes;
 import org.posthouse.http.Sealing;
-import org.posthouse.jobs.Background;
-import org.posthouse.link.Link;
-import org.posthouse.link.LinkServices;
 import org.posthouse.login.LoginThrottle;
 import org.posthouse.login.ScramSalt;
-import org.posthouse.mailstore.MailStore;
-import org.posthouse.wire.TrustedClock;
 
 /// Two nodes that share an image with the real decisions, and a clock. They tell each other what links would carry.
 final class AccessCluster implements InstantSource, Sealing {
@@ -57,11 +43,10 @@ final class AccessCluster implements InstantSource, Sealing {
     final Access n1;
     final Access n2;
     final Directory mail;
-    volatile ClusterImage image = ClusterImage.EMPTY;
+    final DirectNodes nodes = new DirectNodes(ClusterImage.EMPTY).timeBy(this::millis);
     volatile boolean quorum = true;
     Runnable beforeNextSubmit = () -> {};
     private volatile Instant now = Instant.parse("2026-06-01T12:00:00Z");
-    private final Map<String, LinkServices> nodes = new HashMap<>();
 
     AccessCluster(Path folder) {
         var storage = new FirstPlan.PlannedResource("storage", "storage-group", new TreeMap<>(), List.of());
@@ -75,34 +60,33 @@ final class AccessCluster implements InstantSource, Sealing {
                 .image(0)));
         List.of(ANN, BOB, EVA).forEach(user -> run(new Command.AddUser(user, HASH, Optional.empty(), 0)));
         var directory = new Directory(
-                () -> image.directory(), () -> newest().directory(), VERIFIER, () -> "id", _ -> Optional.empty());
-        mail = directory.withAppPasswords(() -> image.registry());
+                () -> image().directory(), () -> newest().directory(), VERIFIER, () -> "id", _ -> Optional.empty());
+        mail = directory.withAppPasswords(() -> image().registry());
         Audit audit = new Audit(folder, Audit.SHELF_BYTES_MAX, List::of, this);
-        n1 = new Access(new View("n2"), directory, this, audit, LIMITS, this, () -> millis() * 1_000_000);
-        n2 = new Access(new View("n1"), directory, this, audit, LIMITS, this, () -> millis() * 1_000_000);
-        nodes.putAll(Map.of("n1", new LinkServices(), "n2", new LinkServices()));
-        n1.web().offer().register(nodes.get("n1"));
-        n2.web().offer().register(nodes.get("n2"));
+        n1 = new Access(node("n1"), directory, this, audit, LIMITS, this, () -> millis() * 1_000_000);
+        n2 = new Access(node("n2"), directory, this, audit, LIMITS, this, () -> millis() * 1_000_000);
+        nodes.offer("n1", List.of(n1.web().offer()));
+        nodes.offer("n2", List.of(n2.web().offer()));
     }
 
     Reply decide(Command command) {
-        Decision decision = Coordinator.decide(image, command, millis());
-        image = image.apply(new Change(image.version(), millis(), decision.events()))
-                .image();
-        return decision.reply();
+        return nodes.decide(command);
     }
 
     void run(Command command) {
-        Reply reply = decide(command);
-        assertThat(reply.accepted()).as(reply.message()).isTrue();
+        nodes.run(command);
+    }
+
+    ClusterImage image() {
+        return nodes.image();
     }
 
     User user(String address) {
-        return image.directory().users().get(address);
+        return image().directory().users().get(address);
     }
 
     void grant(String address, String role, String... domains) {
-        run(UpdateRegistry.of("", Roles.grant(user(address), Grant.parse(image, role, List.of(domains)))));
+        run(UpdateRegistry.of("", Roles.grant(user(address), Grant.parse(image(), role, List.of(domains)))));
     }
 
     void pass(Duration time) {
@@ -113,7 +97,7 @@ final class AccessCluster implements InstantSource, Sealing {
         if (!quorum) {
             throw new IOException("no quorum");
         }
-        return image;
+        return image();
     }
 
     @Override
@@ -131,86 +115,21 @@ final class AccessCluster implements InstantSource, Sealing {
         return seal(kind, sealed);
     }
 
-    private final class View implements LocalNode {
-        private final String other;
+    private DirectNode node(String name) {
+        return new DirectNode(nodes, name) {
+            @Override
+            public ClusterImage newestImage(Duration within) throws IOException {
+                return newest();
+            }
 
-        View(String other) {
-            this.other = other;
-        }
-
-        @Override
-        public String name() {
-            return "beside-" + other;
-        }
-
-        @Override
-        public ClusterImage image() {
-            return image;
-        }
-
-        @Override
-        public ClusterImage newestImage(Duration within) throws IOException {
-            return newest();
-        }
-
-        @Override
-        public Path folder() {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void onImage(Consumer<ClusterImage> listener) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public boolean coordinates() {
-            return true;
-        }
-
-        @Override
-        public boolean stopped() {
-            return false;
-        }
-
-        @Override
-        public Optional<MailStore> store(String virtualServer) {
-            return Optional.empty();
-        }
-
-        @Override
-        public Calls calls() {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public TrustedClock clock() {
-            return TrustedClock.system();
-        }
-
-        @Override
-        public RandomGenerator random() {
-            return new SecureRandom();
-        }
-
-        @Override
-        public Background background() {
-            return Background.system();
-        }
-
-        @Override
-        public Reply submit(Command command, Duration within) throws IOException {
-            newest();
-            Runnable first = beforeNextSubmit;
-            beforeNextSubmit = () -> {};
-            first.run();
-            return decide(command);
-        }
-
-        @Override
-        public List<Link> peers() {
-            return List.of(
-                    new DirectLink(nodes.get(other).service("sign-in-memory").orElseThrow()));
-        }
+            @Override
+            public Reply submit(Command command, Duration within) throws IOException {
+                newest();
+                Runnable first = beforeNextSubmit;
+                beforeNextSubmit = () -> {};
+                first.run();
+                return decide(command);
+            }
+        };
     }
 }

@@ -76,7 +76,7 @@ class AccessTest {
     private String token(String by) {
         String secret = BearerTokens.draw();
         cluster.run(BearerTokens.create(
-                cluster.image, "t" + cluster.image.version(), Grant.ALL, 1, secret, by, cluster.millis()));
+                cluster.image(), "t" + cluster.image().version(), Grant.ALL, 1, secret, by, cluster.millis()));
         return secret;
     }
 
@@ -101,7 +101,7 @@ class AccessTest {
         cluster.run(new Command.SetPassword(ANN, "other"));
         assertThat(role(second)).isEmpty();
         cluster.n1.sweep(true);
-        assertThat(WebSession.all(cluster.image)).as("after the sweep").isEmpty();
+        assertThat(WebSession.all(cluster.image())).as("after the sweep").isEmpty();
     }
 
     @Test
@@ -113,7 +113,7 @@ class AccessTest {
         for (int i = 0; i < 12; i++) {
             signIn(BOB);
         }
-        List<WebSession> all = WebSession.of(cluster.image, cluster.user(BOB), cluster.millis());
+        List<WebSession> all = WebSession.of(cluster.image(), cluster.user(BOB), cluster.millis());
         assertThat(all).hasSize(10);
         assertThatThrownBy(() -> account().endSession(all.getFirst().id())).hasMessageContaining("no session");
     }
@@ -190,15 +190,15 @@ class AccessTest {
     void aStartingNodeJudgesNoPasswordOrSessionAndCountsNoFailure() throws IOException {
         String session =
                 cluster.n1.web().signIn().withPassword(BOB, PASSWORD, HERE).secret();
-        ClusterImage image = cluster.image;
-        cluster.image = ClusterImage.EMPTY;
+        ClusterImage image = cluster.image();
+        cluster.nodes.replaceImage(ClusterImage.EMPTY);
         cluster.quorum = false;
         assertThatThrownBy(() -> role(session)).hasMessageContaining("still starting");
         for (int attempt = 0; attempt < 5; attempt++) {
             assertThatThrownBy(() -> signIn(BOB)).hasMessageContaining("still starting");
         }
 
-        cluster.image = image;
+        cluster.nodes.replaceImage(image);
         cluster.quorum = true;
         Wait.until(
                 "the quorum is noticed", () -> cluster.n1.web().reader().read().quorum());
@@ -225,7 +225,7 @@ class AccessTest {
     @Test
     void aLockOutUndoesItselfUnlessConfirmed() throws IOException {
         String session = signIn(ANN);
-        Write revoke = Roles.revoke(cluster.image, cluster.user(ANN));
+        Write revoke = Roles.revoke(cluster.image(), cluster.user(ANN));
         for (Write risky : List.of(
                 new AccessRules(List.of("10.0.0.0/8"), false).write(),
                 new AccessRules(List.of(), true).write(),
@@ -234,18 +234,18 @@ class AccessTest {
             assertThat(role(session)).contains(Role.USER);
             cluster.pass(Duration.ofMinutes(10));
             assertThat(role(session)).contains(Role.CLUSTER);
-            assertThatThrownBy(() -> Unconfirmed.confirm(cluster.image, cluster.millis()))
+            assertThatThrownBy(() -> Unconfirmed.confirm(cluster.image(), cluster.millis()))
                     .hasMessageContaining("undone");
         }
         cluster.n1.sweep(true);
-        assertThat(Unconfirmed.TABLE.all(cluster.image)).isEmpty();
+        assertThat(Unconfirmed.TABLE.all(cluster.image())).isEmpty();
 
         long monthAhead = cluster.millis() + Duration.ofDays(30).toMillis();
         cluster.run(Unconfirmed.change(revoke, "by a wrong clock", true, monthAhead));
         assertThat(role(session)).contains(Role.CLUSTER);
 
         cluster.run(Unconfirmed.change(revoke, "meant", true, cluster.millis()));
-        cluster.run(Unconfirmed.confirm(cluster.image, cluster.millis()));
+        cluster.run(Unconfirmed.confirm(cluster.image(), cluster.millis()));
         cluster.pass(Duration.ofMinutes(10));
         assertThat(role(session)).contains(Role.USER);
     }
@@ -320,10 +320,10 @@ class AccessTest {
         account().addAppPassword(PASSWORD, "phone");
         enrol();
         token(ANN);
-        assertThat(cluster.image.registry().tables()).hasSize(5);
+        assertThat(cluster.image().registry().tables()).hasSize(5);
 
         cluster.run(new Command.RemoveUser(ANN));
-        assertThat(cluster.image.registry().tables()).isEmpty();
+        assertThat(cluster.image().registry().tables()).isEmpty();
         cluster.run(new Command.RestoreUser(ANN, ""));
         assertThat(role(signIn(ANN))).contains(Role.USER);
     }

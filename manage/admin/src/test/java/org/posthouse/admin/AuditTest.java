@@ -55,9 +55,9 @@ class AuditTest {
     }
 
     private List<AuditEntry.Difference> changes(Command command) {
-        ClusterImage before = cluster.image;
+        ClusterImage before = cluster.image();
         cluster.run(command);
-        return ImageDiff.between(before, cluster.image);
+        return ImageDiff.between(before, cluster.image());
     }
 
     @Test

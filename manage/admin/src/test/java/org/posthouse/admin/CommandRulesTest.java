@@ -41,7 +41,7 @@ class CommandRulesTest {
     private Predicate<Command> allowed(Caller caller) {
         return command -> {
             try {
-                new CommandRules(caller, cluster.image).require(command);
+                new CommandRules(caller, cluster.image()).require(command);
                 return true;
             } catch (DeniedException _) {
                 return false;
@@ -89,7 +89,10 @@ class CommandRulesTest {
         assertThat(Stream.of(EVA, eva, BOB, bob)
                         .filter(name -> allowed(DOMAIN).test(new Command.RestoreUser(name, "new@example.org"))))
                 .containsExactly(BOB, bob);
-        assertThat(new CommandRules(DOMAIN, cluster.image).visible().directory().toString())
+        assertThat(new CommandRules(DOMAIN, cluster.image())
+                        .visible()
+                        .directory()
+                        .toString())
                 .contains(ANN, BOB)
                 .doesNotContain("bücher");
     }
@@ -102,8 +105,8 @@ class CommandRulesTest {
         cluster.grant(BOB, "read-only");
         assertThat(takeovers(BOB)).noneMatch(allowed(HELP_DESK));
 
-        cluster.run(
-                Unconfirmed.change(Roles.revoke(cluster.image, cluster.user(ANN)), "for now", true, cluster.millis()));
+        cluster.run(Unconfirmed.change(
+                Roles.revoke(cluster.image(), cluster.user(ANN)), "for now", true, cluster.millis()));
         assertThat(takeovers(ANN)).noneMatch(allowed(HELP_DESK));
     }
 
@@ -120,8 +123,8 @@ class CommandRulesTest {
 
     @Test
     void restrictedOperatorsAreKeptFromClusterAdministrators() {
-        assertThat(takeovers(ANN)).allMatch(command -> CommandRules.touchesAdministrator(cluster.image, command));
-        assertThat(takeovers(BOB)).noneMatch(command -> CommandRules.touchesAdministrator(cluster.image, command));
+        assertThat(takeovers(ANN)).allMatch(command -> CommandRules.touchesAdministrator(cluster.image(), command));
+        assertThat(takeovers(BOB)).noneMatch(command -> CommandRules.touchesAdministrator(cluster.image(), command));
     }
 
     @Test

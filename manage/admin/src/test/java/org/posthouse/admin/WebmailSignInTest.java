@@ -54,7 +54,7 @@ class WebmailSignInTest {
         assertThat(opensMail(mail)).isTrue();
         assertThat(cluster.n2.session(mail, HERE)).isEmpty();
         assertThat(opensMail(console)).isFalse();
-        assertThat(WebSession.of(cluster.image, cluster.user(ANN), cluster.millis()))
+        assertThat(WebSession.of(cluster.image(), cluster.user(ANN), cluster.millis()))
                 .extracting(WebSession::kind)
                 .containsExactlyInAnyOrder("webmail", "console");
     }
@@ -102,7 +102,7 @@ class WebmailSignInTest {
         cluster.run(new Command.SetPassword(ANN, "other"));
         assertThat(opensMail(newer)).isFalse();
         cluster.n1.sweep(true);
-        assertThat(WebSession.all(cluster.image)).isEmpty();
+        assertThat(WebSession.all(cluster.image())).isEmpty();
     }
 
     @Test
@@ -136,7 +136,7 @@ class WebmailSignInTest {
 
         cluster.quorum = true;
         cluster.n1.sweep(false);
-        assertThat(WebSession.all(cluster.image)).isEmpty();
+        assertThat(WebSession.all(cluster.image())).isEmpty();
     }
 
     @Test

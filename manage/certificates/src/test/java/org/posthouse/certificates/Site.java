@@ -14,38 +14,33 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
-import org.posthouse.calls.Calls;
 import org.posthouse.cluster.Acme;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.AcmeCommand;
-import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Decision;
+import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.dns.DnsClient;
-import org.posthouse.feature.LocalNode;
-import org.posthouse.jobs.Background;
+import org.posthouse.feature.DirectNode;
+import org.posthouse.feature.DirectNodes;
 import org.posthouse.link.Authority;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkStream;
 import org.posthouse.link.Opening;
 import org.posthouse.link.PeerCertificate;
-import org.posthouse.mailstore.MailStore;
 import org.posthouse.testkit.ScriptedNames;
 import org.posthouse.testkit.Wait;
 import org.posthouse.wire.Balancers;
 import org.posthouse.wire.TlsIdentity;
-import org.posthouse.wire.TrustedClock;
 
 /// A cluster as far as certificates go: the real image, renewer and distributor, two front ends' real receivers, and a
 /// clock that tests set.
-final class Site implements LocalNode, CertificateKeys, InstantSource, AutoCloseable {
+final class Site extends DirectNode implements CertificateKeys, InstantSource, AutoCloseable {
     private static final List<Acme.Key> KEYS = new ArrayList<>(); // they take long to make
 
     final ScriptedNames names = new ScriptedNames();
@@ -58,7 +53,6 @@ final class Site implements LocalNode, CertificateKeys, InstantSource, AutoClose
 
     private final Path folder;
     private final AtomicLong now = new AtomicLong(1_800_000_000_000L);
-    private ClusterImage image = ClusterImage.EMPTY;
     private Distributor distributor;
     private Renewer renewer;
     private int keysMade;
@@ -68,6 +62,8 @@ final class Site implements LocalNode, CertificateKeys, InstantSource, AutoClose
     }
 
     Site(Path folder) throws IOException {
+        super(new DirectNodes(ClusterImage.EMPTY), "n1");
+        cluster.timeBy(this::millis);
         this.folder = folder;
         Authority.create(folder.resolve("ca"), "test")
                 .issueServer(List.of("acme.test"), folder.resolve("key"), folder.resolve("chain"));
@@ -176,9 +172,8 @@ final class Site implements LocalNode, CertificateKeys, InstantSource, AutoClose
     }
 
     Reply submit(Command.Family command) {
-        Decision decision = command.decide(image, millis());
-        image = image.apply(new Change(image.version(), millis(), decision.events()))
-                .image();
+        Decision decision = command.decide(image(), millis());
+        cluster.apply(decision.events().toArray(Event[]::new));
         return decision.reply();
     }
 
@@ -206,32 +201,7 @@ final class Site implements LocalNode, CertificateKeys, InstantSource, AutoClose
     }
 
     Acme acme() {
-        return image.certificates().acme();
-    }
-
-    @Override
-    public String name() {
-        return "n1";
-    }
-
-    @Override
-    public Path folder() {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public ClusterImage image() {
-        return image;
-    }
-
-    @Override
-    public ClusterImage newestImage(Duration within) {
-        return image;
-    }
-
-    @Override
-    public void onImage(Consumer<ClusterImage> listener) {
-        throw new UnsupportedOperationException();
+        return image().certificates().acme();
     }
 
     @Override
@@ -242,46 +212,6 @@ final class Site implements LocalNode, CertificateKeys, InstantSource, AutoClose
         Reply reply = submit((Command.Family) command);
         assertThat(reply.accepted()).isTrue();
         return reply;
-    }
-
-    @Override
-    public boolean coordinates() {
-        return true;
-    }
-
-    @Override
-    public boolean stopped() {
-        return false;
-    }
-
-    @Override
-    public Optional<MailStore> store(String virtualServer) {
-        return Optional.empty();
-    }
-
-    @Override
-    public Calls calls() {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public List<Link> peers() {
-        return List.of();
-    }
-
-    @Override
-    public TrustedClock clock() {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public RandomGenerator random() {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Background background() {
-        throw new UnsupportedOperationException();
     }
 
     @Override

@@ -29,12 +29,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.LoginOffer;
+import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Event;
+import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.directory.PasswordVerifier;
 import org.posthouse.directory.ProviderTls;
 import org.posthouse.directory.StoredPassword;
+import org.posthouse.feature.DirectNode;
+import org.posthouse.feature.DirectNodes;
 import org.posthouse.jobs.Background;
 import org.posthouse.jobs.JobRunner;
 import org.posthouse.link.Authority;
@@ -67,7 +71,14 @@ class ImportJobsTest {
     private final FakeImap old = new FakeImap(ServerSocketFactory.getDefault());
     private final LocalMail here = new LocalMail(UserMail.local(store, address));
     private final PasswordVerifier hashes = new PasswordVerifier(System::nanoTime, new SecureRandom());
-    private final ImportingNode node = new ImportingNode(_ -> watchedStore());
+    private final DirectNodes nodes =
+            DirectNodes.planned(1, 1, "example.org").storesBy((_, _) -> Optional.ofNullable(watchedStore()));
+    private final DirectNode node = new DirectNode(nodes, "n1") {
+        @Override
+        public Reply submit(Command command, Duration within) {
+            return nodes.run(command);
+        }
+    };
     private final RemoteLogins logins = new RemoteLogins(
             node, new RemoteSecrets(node, ImportJobsTest::seal, ImportJobsTest::seal, node.clock()), hashes);
     private final Queue<Runnable> started = new ArrayDeque<>();
@@ -76,7 +87,7 @@ class ImportJobsTest {
     private ImportJobs jobs = jobs(new JobRunner("import", () -> now.toEpochMilli(), started::add));
 
     ImportJobsTest() throws IOException {
-        node.place(address, "vs1");
+        nodes.place(address, "vs1");
         old.folder("INBOX").put(1, "a");
     }
 
@@ -182,7 +193,7 @@ class ImportJobsTest {
     void bodiesAreCompressedOnlyOnceAllNodesCanReadThat() throws IOException {
         point(RemoteServer.at(old.url()), Optional.of(seal("secret")));
         for (int level : List.of(ClusterImage.THROUGHPUT_LEVEL - 1, ClusterImage.THROUGHPUT_LEVEL)) {
-            node.apply(new Event.FeatureLevelRaised(level));
+            nodes.apply(new Event.FeatureLevelRaised(level));
             old.folder("INBOX").put(level, "b".repeat(900 + level));
             ask(Task.COPY, false);
         }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import org.posthouse.feature.DirectNodes;
 import org.posthouse.feature.LocalNode;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
@@ -23,7 +24,7 @@ import org.posthouse.replication.LocalLog;
 
 /// A user's mail here, as tests look at it and work on it.
 public record LocalMail(UserMail mail) {
-    static final LocalNode NODE = new ImportingNode(_ -> null);
+    static final LocalNode NODE = DirectNodes.planned(1, 1, "example.org").node("n1");
 
     public static StoreService open(Path folder, StoreMemory memory) {
         StorageGroup group = new StorageGroup(

@@ -16,27 +16,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.posthouse.calls.Calls;
 import org.posthouse.cluster.ClusterImage;
-import org.posthouse.cluster.change.Command;
-import org.posthouse.cluster.change.Reply;
-import org.posthouse.feature.LocalNode;
-import org.posthouse.jobs.Background;
-import org.posthouse.link.Link;
-import org.posthouse.link.LinkServices;
-import org.posthouse.link.LinkStream;
-import org.posthouse.link.Opening;
-import org.posthouse.link.PeerCertificate;
-import org.posthouse.mailstore.MailStore;
+import org.posthouse.feature.DirectNodes;
 import org.posthouse.wire.JsonMappers;
-import org.posthouse.wire.TrustedClock;
 
 /// Three monitors on simulated time, through the loss of nodes and of the quorum.
 final class MonitorTest {
@@ -51,78 +37,9 @@ final class MonitorTest {
     private final List<Channel> channels = new ArrayList<>();
     private Instant now = Instant.parse("2026-03-01T00:00:00Z");
 
-    private final class FakeNode implements LocalNode, Monitor.Sources {
-        private final String name;
+    private final DirectNodes cluster = new DirectNodes(ClusterImage.EMPTY);
 
-        FakeNode(String name) {
-            this.name = name;
-        }
-
-        @Override
-        public String name() {
-            return name;
-        }
-
-        @Override
-        public Path folder() {
-            return folder.resolve(name);
-        }
-
-        @Override
-        public ClusterImage image() {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public ClusterImage newestImage(Duration within) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void onImage(Consumer<ClusterImage> listener) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public Reply submit(Command command, Duration within) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public boolean coordinates() {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public boolean stopped() {
-            return false;
-        }
-
-        @Override
-        public Optional<MailStore> store(String virtualServer) {
-            return Optional.empty();
-        }
-
-        @Override
-        public Calls calls() {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public TrustedClock clock() {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public RandomGenerator random() {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public Background background() {
-            throw new UnsupportedOperationException();
-        }
-
+    private final class Sources implements Monitor.Sources {
         @Override
         public JsonNode status() {
             return status;
@@ -134,56 +51,17 @@ final class MonitorTest {
         }
 
         @Override
-        public List<Link> peers() {
-            return running.keySet().stream()
-                    .filter(other -> !other.equals(name))
-                    .<Link>map(other -> new LinkTo(other, running.get(other)))
-                    .toList();
-        }
-
-        @Override
         public List<Channel> channels() {
             return channels;
         }
     }
 
-    private record LinkTo(String peer, Monitor monitor) implements Link {
-        @Override
-        public byte[] call(Opening head, byte[] request, Duration deadline, Consumer<LinkStream> underWay)
-                throws IOException {
-            assertThat(head.kind()).isIn("monitoring-history", "monitoring-alerts");
-            assertThat(head.fields()).containsOnlyKeys("file");
-            LinkServices services = new LinkServices();
-            monitor.calls().forEach(offer -> offer.register(services));
-            return services.service(head.kind()).orElseThrow().call(this, head, request);
-        }
-
-        @Override
-        public PeerCertificate certificate() {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public LinkStream open(Opening opening) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public boolean notice(Opening head, byte[] message) {
-            return false;
-        }
-
-        @Override
-        public boolean up() {
-            return true;
-        }
-
-        @Override
-        public void close() {}
-    }
-
     @BeforeEach
     void start() {
+        cluster.foldersIn(folder).watchCalls(head -> {
+            assertThat(head.kind()).isIn("monitoring-history", "monitoring-alerts");
+            assertThat(head.fields()).containsOnlyKeys("file");
+        });
         only("n1", "n2", "n3");
         receiver("ops", WARNING, notice -> heard.add(notice.subject().replace("[mail] ", "")));
     }
@@ -195,10 +73,12 @@ final class MonitorTest {
     /// The first one coordinates.
     private void only(String... nodes) {
         running.keySet().retainAll(List.of(nodes));
+        cluster.stopAllBut(nodes);
         for (String name : nodes) {
             running.computeIfAbsent(name, _ -> {
-                FakeNode node = new FakeNode(name);
-                return new Monitor(node, node, Runnable::run, () -> now);
+                Monitor monitor = new Monitor(cluster.node(name), new Sources(), Runnable::run, () -> now);
+                cluster.offer(name, monitor.calls());
+                return monitor;
             });
         }
         status.withObject("/cluster").put("coordinator", nodes.length > 1 ? nodes[0] : "");

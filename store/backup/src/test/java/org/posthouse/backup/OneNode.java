@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,26 +15,19 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
-import org.posthouse.calls.Calls;
 import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FirstPlan;
 import org.posthouse.cluster.OpenEpoch;
 import org.posthouse.cluster.ResourceTypeFacts;
-import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Command;
-import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.Reply;
-import org.posthouse.cluster.coordinator.Coordinator;
 import org.posthouse.cluster.directory.DirectoryImage;
-import org.posthouse.feature.LocalNode;
+import org.posthouse.feature.DirectNode;
+import org.posthouse.feature.DirectNodes;
 import org.posthouse.feature.secrets.Secrets;
-import org.posthouse.jobs.Background;
 import org.posthouse.jobs.JobRunner;
-import org.posthouse.link.Link;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
@@ -59,7 +51,7 @@ import org.posthouse.wire.TrustedClock;
 
 /// A cluster of one node in this process: real decisions and stores, no replication and no links. Also for the tests of
 /// higher floors.
-public final class OneNode implements LocalNode, AutoCloseable {
+public final class OneNode extends DirectNode implements AutoCloseable {
     public static final String ANN = "ann@example.org";
     public static final String BOB = "bob@example.org";
 
@@ -74,14 +66,11 @@ public final class OneNode implements LocalNode, AutoCloseable {
 
     private final Path folder;
     private final TrustedClock clock = new TrustedClock(() -> now.toEpochMilli(), () -> now.toEpochMilli());
-    private final SecureRandom random = new SecureRandom();
     private final StoreMemory memory = new StoreMemory();
     private final Map<String, StoreService> stores = new ConcurrentHashMap<>();
     /// The one that this class' helpers use.
     private StoreService store;
     private String server;
-
-    private volatile ClusterImage image;
 
     public OneNode(Path folder, String... users) throws IOException {
         this(folder, List.of("vs1"), users);
@@ -89,8 +78,10 @@ public final class OneNode implements LocalNode, AutoCloseable {
 
     /// @param users are on vs1
     OneNode(Path folder, List<String> servers, String... users) throws IOException {
+        super(new DirectNodes(ClusterImage.EMPTY), folder.getFileName().toString());
         this.folder = folder;
-        image = new FirstPlan(
+        cluster.timeBy(() -> now.toEpochMilli()).storesBy((_, name) -> Optional.ofNullable(stores.get(name)));
+        cluster.replaceImage(new FirstPlan(
                         UUID.randomUUID().toString(),
                         "test",
                         List.of(new FirstPlan.PlannedNode(name(), "127.0.0.1", 1, 2, "")),
@@ -104,7 +95,7 @@ public final class OneNode implements LocalNode, AutoCloseable {
                                                 List.of()))))
                                 .toList(),
                         List.of("example.org"))
-                .image(0);
+                .image(0));
 
         for (String user : users) {
             apply(new Event.UserPut(new DirectoryImage.User(user, "hash of " + name(), "vs1", true, 0)));
@@ -133,8 +124,7 @@ public final class OneNode implements LocalNode, AutoCloseable {
     }
 
     void apply(Event... events) {
-        image = image.apply(new Change(image.version(), now.toEpochMilli(), List.of(events)))
-                .image();
+        cluster.apply(events);
     }
 
     public StoreService store() {
@@ -248,12 +238,7 @@ public final class OneNode implements LocalNode, AutoCloseable {
     }
 
     BackupStatus status() {
-        return BackupStatus.of(image);
-    }
-
-    @Override
-    public String name() {
-        return folder.getFileName().toString();
+        return BackupStatus.of(image());
     }
 
     @Override
@@ -262,14 +247,9 @@ public final class OneNode implements LocalNode, AutoCloseable {
     }
 
     @Override
-    public ClusterImage image() {
-        return image;
-    }
-
-    @Override
     public ClusterImage newestImage(Duration within) {
         beforeEachImage.run();
-        return image;
+        return image();
     }
 
     @Override
@@ -277,11 +257,8 @@ public final class OneNode implements LocalNode, AutoCloseable {
         return submit(command);
     }
 
-    public synchronized Reply submit(Command command) {
-        Decision decision = Coordinator.decide(
-                image, new Command.Request(UUID.randomUUID().toString(), command), now.toEpochMilli());
-        apply(decision.events().toArray(Event[]::new));
-        return decision.reply();
+    public Reply submit(Command command) {
+        return cluster.decide(new Command.Request(UUID.randomUUID().toString(), command));
     }
 
     @Override
@@ -306,43 +283,8 @@ public final class OneNode implements LocalNode, AutoCloseable {
     }
 
     @Override
-    public void onImage(Consumer<ClusterImage> listener) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public boolean stopped() {
-        return false;
-    }
-
-    @Override
-    public Optional<MailStore> store(String virtualServer) {
-        return Optional.ofNullable(stores.get(virtualServer));
-    }
-
-    @Override
-    public Calls calls() {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public List<Link> peers() {
-        return List.of();
-    }
-
-    @Override
     public TrustedClock clock() {
         return clock;
-    }
-
-    @Override
-    public RandomGenerator random() {
-        return random;
-    }
-
-    @Override
-    public Background background() {
-        return Background.system();
     }
 
     @Override

@@ -11,22 +11,14 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import org.posthouse.calls.Calls;
-import org.posthouse.cluster.ClusterImage;
-import org.posthouse.cluster.FirstPlan;
-import org.posthouse.cluster.ResourceTypeFacts;
-import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Command;
-import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.change.UpdateRegistry;
-import org.posthouse.cluster.coordinator.Coordinator;
 import org.posthouse.cluster.directory.DirectoryImage.User;
-import org.posthouse.feature.LocalNode;
-import org.posthouse.jobs.Background;
+import org.posthouse.feature.DirectNode;
+import org.posthouse.feature.DirectNodes;
 import org.posthouse.jobs.JobRunner;
-import org.posthouse.link.Link;
 import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.AccountScan;
 import org.posthouse.mailstore.Action;
@@ -45,7 +37,7 @@ import org.posthouse.replication.LocalLog;
 import org.posthouse.wire.TrustedClock;
 
 /// A real store and real decisions, with a clock that tests set.
-final class TestHost implements LocalNode, AutoCloseable {
+final class TestHost extends DirectNode implements AutoCloseable {
     static final User ANN = new User("ann@example.org", "", "vs1", true, 0, "ann@example.org#5");
     static final User BOB = new User("bob@example.net", "", "vs1", true, 0);
 
@@ -56,21 +48,13 @@ final class TestHost implements LocalNode, AutoCloseable {
     private final StoreService service;
     private final MailStore store;
     private final Path folder;
-    private ClusterImage image;
     private long seconds = 1_800_000_000;
     private long wrongSeconds;
     private final TrustedClock clock = new TrustedClock(() -> (seconds + wrongSeconds) * 1000, () -> seconds * 1000);
 
     TestHost(Path folder) {
-        var storage = new FirstPlan.PlannedResource(
-                "store", ResourceTypeFacts.STORAGE_GROUP.name(), new TreeMap<>(), List.of());
-        image = new FirstPlan(
-                        "id",
-                        "test",
-                        List.of(new FirstPlan.PlannedNode("n1", "127.0.0.1", 1, 2, "")),
-                        List.of(new FirstPlan.PlannedServer("vs1", List.of(storage))),
-                        List.of("example.org", "example.net"))
-                .image(0);
+        super(DirectNodes.planned(1, 1, "example.org", "example.net"), "n1");
+        cluster.timeBy(() -> seconds * 1000);
         apply(List.of(new Event.UserPut(ANN), new Event.UserPut(BOB)));
         var group = new StorageGroup(
                 folder, memory, StoreSettings.defaults().withUses(Map.of("Papierkorb", "\\Trash")), new Gate("n1.1"));
@@ -84,19 +68,16 @@ final class TestHost implements LocalNode, AutoCloseable {
                 return super.execute(command, action, deadline);
             }
         };
+        cluster.storesBy((_, server) -> Optional.of(store).filter(_ -> server.equals("vs1")));
         this.folder = folder;
     }
 
     void apply(List<Event> events) {
-        image = image.apply(new Change(image.version(), seconds * 1000, events)).image();
+        cluster.apply(events.toArray(Event[]::new));
     }
 
     Reply decide(Command command) {
-        Decision decision = Coordinator.decide(image, command, seconds * 1000);
-        if (!decision.events().isEmpty()) {
-            apply(decision.events());
-        }
-        return decision.reply();
+        return cluster.decide(command);
     }
 
     void passDays(int days) {
@@ -157,58 +138,8 @@ final class TestHost implements LocalNode, AutoCloseable {
     }
 
     @Override
-    public String name() {
-        return "n1";
-    }
-
-    @Override
     public Path folder() {
         return folder;
-    }
-
-    @Override
-    public ClusterImage image() {
-        return image;
-    }
-
-    @Override
-    public ClusterImage newestImage(Duration within) {
-        return image;
-    }
-
-    @Override
-    public void onImage(Consumer<ClusterImage> listener) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Reply submit(Command command, Duration within) {
-        return decide(command);
-    }
-
-    @Override
-    public boolean coordinates() {
-        return true;
-    }
-
-    @Override
-    public boolean stopped() {
-        return false;
-    }
-
-    @Override
-    public Optional<MailStore> store(String virtualServer) {
-        return Optional.of(store).filter(_ -> virtualServer.equals("vs1"));
-    }
-
-    @Override
-    public Calls calls() {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public List<Link> peers() {
-        return List.of();
     }
 
     @Override
@@ -219,11 +150,6 @@ final class TestHost implements LocalNode, AutoCloseable {
     @Override
     public RandomGenerator random() {
         return service.group().settings().random();
-    }
-
-    @Override
-    public Background background() {
-        return Background.system();
     }
 
     @Override

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.calls.Calls;
+import org.posthouse.feature.DirectNodes;
 import org.posthouse.link.Link;
 import org.posthouse.link.Opening;
 import org.posthouse.mail.Flags;
@@ -42,7 +43,7 @@ class MailTransfersTest {
     private static final String ANN = "ann@example.org";
 
     private Runnable afterLoss;
-    private final SharingNodes nodes = SharingNodes.withServers(2);
+    private final DirectNodes nodes = DirectNodes.withServers(2);
     private final StoreMemory memory = new StoreMemory();
     private final Map<String, StoreService> stores = new TreeMap<>();
     private boolean loseAnswer;

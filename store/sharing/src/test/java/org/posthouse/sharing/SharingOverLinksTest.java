@@ -25,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.calls.Calls;
+import org.posthouse.feature.DirectNodes;
 import org.posthouse.feature.Features;
 import org.posthouse.folders.FolderRequest;
 import org.posthouse.link.Authority;
@@ -67,7 +68,7 @@ class SharingOverLinksTest {
     private static final LinkSettings PATIENT = LinkSettings.DEFAULT.withLiveness(Wait.PATIENCE);
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
-    private final SharingNodes nodes = SharingNodes.withServers(2);
+    private final DirectNodes nodes = DirectNodes.withServers(2);
     private volatile boolean over;
     private volatile boolean secondIsDown;
     private volatile boolean freezeInRead;

@@ -2,42 +2,30 @@ package org.posthouse.jmap.web;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
-import org.posthouse.calls.Calls;
 import org.posthouse.cluster.ClusterImage;
-import org.posthouse.cluster.FirstPlan;
-import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Command;
-import org.posthouse.cluster.change.Decision;
-import org.posthouse.cluster.change.Reply;
-import org.posthouse.cluster.coordinator.Coordinator;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.directory.Directory;
 import org.posthouse.directory.LoginGuard;
 import org.posthouse.directory.PasswordVerifier;
 import org.posthouse.directory.StoredPassword;
-import org.posthouse.feature.LocalNode;
+import org.posthouse.feature.DirectNode;
+import org.posthouse.feature.DirectNodes;
 import org.posthouse.http.Administration;
 import org.posthouse.http.Sealing;
 import org.posthouse.http.WebAccess;
-import org.posthouse.jobs.Background;
-import org.posthouse.link.Link;
 import org.posthouse.login.LoginThrottle;
 import org.posthouse.login.ScramSalt;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.session.Login;
-import org.posthouse.wire.TrustedClock;
 
 /// The cluster group of a [WebFixture]: an image with the real decisions, the directory on it, and who is signed in.
-public final class FixtureCluster implements LocalNode, Sealing {
+public final class FixtureCluster extends DirectNode implements Sealing {
     public static final String SERVER = "vs1";
     public static final String DOMAIN = "example.org";
 
@@ -56,26 +44,19 @@ public final class FixtureCluster implements LocalNode, Sealing {
     public final WebAccess access;
     public final Directory directory;
     final LoginGuard guard;
-    private volatile ClusterImage image = ClusterImage.EMPTY;
 
     public FixtureCluster() {
-        var storage = List.of(new FirstPlan.PlannedResource("storage", "storage-group", new TreeMap<>(), List.of()));
-        run(new Command.CreateCluster(new FirstPlan(
-                        "id",
-                        "test",
-                        List.of(new FirstPlan.PlannedNode("n1", "127.0.0.1", 1, 2, "")),
-                        List.of(new FirstPlan.PlannedServer(SERVER, storage)),
-                        List.of(DOMAIN))
-                .image(0)));
+        super(new DirectNodes(ClusterImage.EMPTY).timeBy(System::currentTimeMillis), "n1");
+        run(new Command.CreateCluster(DirectNodes.plan(1, 1, DOMAIN).image(0)));
         directory = new Directory(
-                () -> image.directory(),
-                () -> image.directory(),
+                () -> image().directory(),
+                () -> image().directory(),
                 new PasswordVerifier(System::nanoTime, new SecureRandom()),
                 () -> "id",
                 token -> Optional.of(token)
                         .filter(given -> given.startsWith(TOKEN_OF))
                         .map(given -> given.substring(TOKEN_OF.length())));
-        guard = new LoginGuard(directory.withAppPasswords(() -> image.registry()), LIMITS, System::nanoTime, _ -> {});
+        guard = new LoginGuard(directory.withAppPasswords(() -> image().registry()), LIMITS, System::nanoTime, _ -> {});
         access = new WebAccess(this, directory, this, new NoRoles(), LIMITS, InstantSource.system(), System::nanoTime);
     }
 
@@ -113,15 +94,12 @@ public final class FixtureCluster implements LocalNode, Sealing {
     }
 
     public User user(String address) {
-        return image.directory().users().get(address);
+        return image().directory().users().get(address);
     }
 
     /// Has a command decided that must be accepted.
     public void run(Command command) {
-        Reply reply = submit(command, Duration.ZERO);
-        if (!reply.accepted()) {
-            throw new IllegalStateException(reply.message());
-        }
+        cluster.run(command);
     }
 
     /// Returns a login that decides as a node does.
@@ -150,79 +128,6 @@ public final class FixtureCluster implements LocalNode, Sealing {
                 return known == null || !known.enabled() || known.generation() > generation;
             }
         };
-    }
-
-    @Override
-    public synchronized Reply submit(Command command, Duration within) {
-        long now = System.currentTimeMillis();
-        Decision decision = Coordinator.decide(image, command, now);
-        image = image.apply(new Change(image.version(), now, decision.events())).image();
-        return decision.reply();
-    }
-
-    @Override
-    public String name() {
-        return "n1";
-    }
-
-    @Override
-    public ClusterImage image() {
-        return image;
-    }
-
-    @Override
-    public ClusterImage newestImage(Duration within) {
-        return image;
-    }
-
-    @Override
-    public Path folder() {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void onImage(Consumer<ClusterImage> listener) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public boolean coordinates() {
-        return true;
-    }
-
-    @Override
-    public boolean stopped() {
-        return false;
-    }
-
-    @Override
-    public Optional<MailStore> store(String virtualServer) {
-        return Optional.empty();
-    }
-
-    @Override
-    public Calls calls() {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public TrustedClock clock() {
-        return TrustedClock.system();
-    }
-
-    @Override
-    public RandomGenerator random() {
-        return new SecureRandom();
-    }
-
-    @Override
-    public Background background() {
-        return Background.system();
-    }
-
-    @Override
-    public List<Link> peers() {
-        return List.of();
     }
 
     @Override

@@ -11,12 +11,15 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.delivery.rules.ScriptCalls.Verb;
+import org.posthouse.feature.DirectNodes;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.link.Opening;
 import org.posthouse.link.call.CallRefusedException;
 import org.posthouse.mailstore.Action;
@@ -38,7 +41,9 @@ class ScriptCallsTest {
     private static final String ANN = "ann@example.org";
 
     private Runnable beforeChange = () -> {};
-    private final ScriptNode node = new ScriptNode(this::store);
+    private final DirectNodes nodes =
+            DirectNodes.planned(1, 2, "example.org").storesBy((_, server) -> Optional.of(store(server)));
+    private final LocalNode node = nodes.node("n1");
     private final StoreMemory memory = new StoreMemory();
     private final Map<String, StoreService> stores = new TreeMap<>();
     private boolean loseAnswer;
@@ -50,7 +55,9 @@ class ScriptCallsTest {
                     new StorageGroup(folder.resolve(server), memory, StoreSettings.defaults(), new Gate("test"));
             stores.put(server, StoreService.openAlone(group, new LocalLog(group)));
         }
-        node.place(ANN, "vs1");
+        List.of("vs1", "vs2").forEach(server -> nodes.open(server, "n1"));
+        nodes.serve("n1", new ScriptCalls(node));
+        nodes.place(ANN, "vs1");
     }
 
     private MailStore store(String server) {
@@ -90,7 +97,7 @@ class ScriptCallsTest {
                             CommandId.NONE,
                             new Action.MoveMail(new MoveScope(ANN, ""), 1, MoveStep.Signal.FREEZE),
                             Wait.PATIENCE);
-            node.place(ANN, "vs2");
+            nodes.place(ANN, "vs2");
         };
         assertThat(ask(Verb.PUT, "keep;")).hasSize(1);
         assertThat(SieveScripts.of(stores.get("vs2"), ANN).list())

@@ -8,15 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.posthouse.cluster.FirstPlan;
 import org.posthouse.feature.DirectNodes;
 import org.posthouse.feature.secrets.Keyring.Purpose;
 import org.posthouse.link.Link;
@@ -31,10 +28,7 @@ class SecretsTest {
 
     @BeforeEach
     void plan() {
-        List<FirstPlan.PlannedNode> planned = Stream.of(1, 2, 3)
-                .map(n -> new FirstPlan.PlannedNode("n" + n, "127.0.0." + n, 800, 801, ""))
-                .toList();
-        nodes = new DirectNodes(folder, new FirstPlan("1", "test", planned, List.of(), List.of()).image(0));
+        nodes = DirectNodes.planned(3, 0).foldersIn(folder);
     }
 
     private Secrets start(String node) throws IOException {

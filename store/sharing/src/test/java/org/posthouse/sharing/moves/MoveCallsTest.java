@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.posthouse.cluster.recovery.MailCopy;
+import org.posthouse.feature.DirectNodes;
 import org.posthouse.feature.Feature;
 import org.posthouse.link.Opening;
 import org.posthouse.link.call.Codec;
@@ -16,13 +17,12 @@ import org.posthouse.link.call.LinkCall;
 import org.posthouse.link.call.Offer;
 import org.posthouse.link.call.RequestCodec;
 import org.posthouse.mailstore.move.MailCopyCall;
-import org.posthouse.sharing.SharingNodes;
 
 /// Pins the released forms of the calls that a move makes.
 class MoveCallsTest {
     @Test
     void aRequestForTheTargetNamesItsServerInTheHead() throws IOException {
-        SharingNodes nodes = SharingNodes.withServers(2);
+        DirectNodes nodes = DirectNodes.withServers(2);
         nodes.serve("n2", new Feature() {
             @Override
             public List<Offer> calls() {
