@@ -34,13 +34,7 @@ public final class BackupFeature implements Feature {
     /// Restricted operators are offered nothing, since a backup has all mail and all keys.
     @Override
     public List<Offer> calls() {
-        return List.of(
-                Offer.streams(
-                        BackupService.REACHES.name(),
-                        BackupService.REACHES.callers(),
-                        new BackupService(jobs, runner, node.background())),
-                services -> services.registerVital(
-                        SnapshotService.APPLIED.name(), SnapshotService.APPLIED.callers(), new SnapshotService(node)));
+        return List.of(new BackupService(jobs, runner, node.background()).offer(), new SnapshotService(node).offer());
     }
 
     @Override

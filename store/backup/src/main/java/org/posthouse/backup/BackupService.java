@@ -1,5 +1,6 @@
 package org.posthouse.backup;
 
+import org.posthouse.link.call.Offer;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -74,9 +75,9 @@ public final class BackupService implements LinkService {
         return update.result.orElseThrow();
     }
 
-    @Override
-    public byte[] call(Link from, Opening head, byte[] request) throws IOException {
-        return REACHES.answeredBy((_, location) -> jobs.reaches(location)).call(from, head, request);
+    Offer offer() {
+        return REACHES.answeredBy((_, location) -> jobs.reaches(location))
+                .besides(Offer.streams(REACHES.name(), REACHES.callers(), this));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.posthouse.backup;
 
+import org.posthouse.link.call.Offer;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -15,7 +16,6 @@ import org.posthouse.feature.LocalNode;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.LinkStream;
-import org.posthouse.link.Opening;
 import org.posthouse.link.call.Codec;
 import org.posthouse.link.call.LinkCall;
 import org.posthouse.link.call.RequestCodec;
@@ -71,9 +71,10 @@ record SnapshotService(LocalNode node) implements LinkService {
         return node.replica(group).orElseThrow(() -> new IOException("no replica is open"));
     }
 
-    @Override
-    public byte[] call(Link from, Opening head, byte[] request) throws IOException {
-        return APPLIED.answeredBy((_, group) -> applied(group)).call(from, head, request);
+    Offer offer() {
+        return APPLIED.answeredBy((_, group) -> applied(group))
+                .vital()
+                .besides(Offer.streams(APPLIED.name(), APPLIED.callers(), this));
     }
 
     @Override
