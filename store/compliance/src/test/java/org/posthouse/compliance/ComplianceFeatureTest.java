@@ -6,6 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.posthouse.compliance.TestHost.ANN;
 import static org.posthouse.compliance.TestHost.BOB;
 
+import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.move.MoveStep;
+import org.posthouse.mailstore.MoveScope;
+import org.posthouse.calendars.format.TimeRange;
+import org.posthouse.calendars.CollectionId;
+import org.posthouse.calendars.format.CalendarItems;
+import org.posthouse.calendars.StoredItem;
+import org.posthouse.testkit.DavTexts;
+import java.time.Instant;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -100,5 +110,37 @@ class ComplianceFeatureTest {
         assertThat(host.folders(ANN.storedAs())).isEmpty();
         assertThat(host.folders(BOB.storedAs())).containsExactly("INBOX 1");
         assertThat(host.image().directory().removed()).isEmpty();
+    }
+
+    @Test
+    void anHeirGetsTheCalendarsThoughTheAddressIsReusedAndItsNewHolderHasMovedAway() throws IOException {
+        addEvent(BOB, "old");
+        host.add(BOB, "INBOX", 1, "Subject: b\r\n\r\n");
+        host.cluster.run(new Command.RemoveUser(BOB.address(), Optional.of(Command.Remains.HAND_OVER), ANN.address()));
+        host.cluster.run(new Command.AddUser(BOB.address(), "{PLAIN}x", Optional.empty(), 0));
+        User next = host.image().directory().users().get(BOB.address());
+        addEvent(next, "new");
+        host.add(next, "INBOX", 2, "Subject: c\r\n\r\n");
+        host.run(new Action.MoveMail(MoveScope.ofUser(next.storedAs()), 1, MoveStep.Signal.FREEZE));
+        assertThat(host.store().numbers().hasLeft(BOB.storedAs()))
+                .as("the former holder's stored name is taken for the address")
+                .isTrue();
+
+        feature.ticks().getLast().work().run();
+
+        assertThat(host.image().directory().removed()).isEmpty();
+        assertThat(host.server().collections(ANN.storedAs()).all(CollectionId.Type.CALENDAR))
+                .flatMap(calendar -> calendar.list(TimeRange.ALWAYS).keySet())
+                .containsExactly("old");
+        assertThat(host.folders(ANN.storedAs())).singleElement().asString().endsWith(" 1");
+    }
+
+    private void addEvent(User user, String uid) {
+        String text = DavTexts.event(uid, "DTSTART:20270104T100000Z|SUMMARY:" + uid);
+        StoredItem event = StoredItem.of(text, CalendarItems.check(text), Instant.EPOCH);
+        host.server().collections(user.storedAs()).change(uid, change -> {
+            change.put(CollectionId.Type.CALENDAR.first(), uid, event);
+            return 0;
+        });
     }
 }

@@ -1,5 +1,8 @@
 package org.posthouse.compliance;
 
+import org.posthouse.mailstore.ObjectNumbers;
+import org.posthouse.mailstore.Memos;
+import org.posthouse.mailstore.StoreSource;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -61,7 +64,18 @@ final class TestHost extends DirectNode implements AutoCloseable {
         service = new StoreService(group, new LocalLog(group), clock, () -> Meta.LEVEL);
         group.gate().leaderReady(1);
         service.proposeOpen(1).join();
+        var byAddress = new StoreSource(service::group, this::storedName);
         store = new ForwardingStore(service) {
+            @Override
+            public Memos memos() {
+                return new Memos(byAddress);
+            }
+
+            @Override
+            public ObjectNumbers numbers() {
+                return new ObjectNumbers(byAddress);
+            }
+
             @Override
             public <R> R execute(CommandId command, Action<R> action, Duration deadline) {
                 beforeAction.accept(action);
@@ -70,6 +84,12 @@ final class TestHost extends DirectNode implements AutoCloseable {
         };
         cluster.storesBy((_, server) -> Optional.of(store).filter(_ -> server.equals("vs1")));
         this.folder = folder;
+    }
+
+    /// A node's store takes a name for the address of its present holder, if it has one.
+    private String storedName(String name) {
+        User holder = image().directory().users().get(name);
+        return holder == null ? name : holder.storedAs();
     }
 
     void apply(List<Event> events) {
