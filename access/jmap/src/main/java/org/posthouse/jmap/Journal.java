@@ -39,10 +39,10 @@ import org.posthouse.mailstore.records.Records;
 ///
 /// A user's calls run one at a time. One object for each virtual server.
 public final class Journal {
-    private static final RecordKind<String> CALLS =
+    public static final RecordKind<String> CALLS =
             RecordKind.ofUser("jmap/call/", RecordCodec.TEXT, RecordLifetime.TRANSIENT);
     /// The size of each call's record, by time and the call's key.
-    private static final RecordKind<Long> ORDER =
+    public static final RecordKind<Long> ORDER =
             RecordKind.ofUser("jmap/order/", RecordCodec.NUMBER, RecordLifetime.TRANSIENT);
 
     private static final int CONFLICTS_MAX = 20;

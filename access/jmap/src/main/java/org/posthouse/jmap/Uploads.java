@@ -46,7 +46,7 @@ public record Uploads(InstantSource clock, long userBytesMax, int userUploadsMax
 
     /// Begins the id of a message that is held for a submission. It has no [#HEADER], and never goes early.
     private static final String HELD = "S";
-    private static final RecordKind<Long> UIDS =
+    public static final RecordKind<Long> UIDS =
             RecordKind.ofServer(Memos.userTable(Mailbox.UPLOADS), RecordCodec.NUMBER, RecordLifetime.TRANSIENT);
 
     public Uploads(InstantSource clock) {

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 /// - `read MAILBOX`: a UID.
 public final class ArticleHistory {
     private static final Logger LOG = LoggerFactory.getLogger(ArticleHistory.class);
-    private static final RecordKind<String> KIND =
+    static final RecordKind<String> KIND =
             RecordKind.ofServer("news-history", RecordCodec.TEXT, RecordLifetime.PERMANENT);
     private static final String AGE = "age ";
     private static final String READ = "read ";

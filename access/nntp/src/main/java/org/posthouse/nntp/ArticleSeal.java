@@ -22,7 +22,7 @@ import org.posthouse.session.AccessKeys;
 record ArticleSeal(MailStore store) {
     static final String FIELD = "X-Posthouse-Seal";
 
-    private static final RecordKind<String> KEYS =
+    static final RecordKind<String> KEYS =
             RecordKind.ofServer("news-seals", RecordCodec.TEXT, RecordLifetime.PERMANENT);
 
     /// The line that follows these fields.

@@ -11,7 +11,7 @@ import org.posthouse.mailstore.views.MailboxView;
 /// has put off. It is written after the peer has answered, so the next owner may offer some articles again; the peer's
 /// history turns those down.
 record FeedProgress(MailStore store, Peer peer) {
-    private static final RecordKind<Mark> MARKS =
+    static final RecordKind<Mark> MARKS =
             RecordKind.ofServer("news-feeds", new RecordCodec<>(Mark::text, Mark::parse), RecordLifetime.TRANSIENT);
 
     /// @param offered the UID up to which all were offered

@@ -38,9 +38,9 @@ final class OverviewMemos implements AutoCloseable {
     static final Duration REVIEW_EVERY = Duration.ofHours(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(OverviewMemos.class);
-    private static final RecordKind<Overview> LINES = RecordKind.ofServer(
+    static final RecordKind<Overview> LINES = RecordKind.ofServer(
             TABLE + "/lines ", new RecordCodec<>(Overview::text, Overview::of), RecordLifetime.TRANSIENT);
-    private static final RecordKind<Long> COUNTS =
+    static final RecordKind<Long> COUNTS =
             RecordKind.ofServer(TABLE + "/count ", RecordCodec.NUMBER, RecordLifetime.TRANSIENT);
 
     /// A longer one is left to the readers: its log entry would hold up mail.

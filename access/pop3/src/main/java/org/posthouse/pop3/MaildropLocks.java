@@ -27,7 +27,7 @@ final class MaildropLocks {
     static final Duration SILENCE = Duration.ofSeconds(30);
     static final String TAKEN = "Another session has taken the maildrop, connect again";
 
-    private static final RecordKind<Memo> KIND =
+    static final RecordKind<Memo> KIND =
             RecordKind.ofServer("pop3-locks", new RecordCodec<>(Memo::text, Memo::parse), RecordLifetime.TRANSIENT);
     private static final Logger LOG = LoggerFactory.getLogger(MaildropLocks.class);
 

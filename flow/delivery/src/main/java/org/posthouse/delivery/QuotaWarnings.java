@@ -30,7 +30,7 @@ public final class QuotaWarnings implements AutoCloseable {
     /// Usage must fall by more points than this below a threshold before that warns again.
     private static final int MARGIN_PERCENT = 5;
 
-    private static final RecordKind<Warned> WARNED =
+    static final RecordKind<Warned> WARNED =
             RecordKind.ofUser("quota-warning", RecordCodec.json(Warned.class), RecordLifetime.STORE);
 
     private final MailStore store;

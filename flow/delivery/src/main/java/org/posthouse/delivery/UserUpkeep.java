@@ -21,6 +21,7 @@ import org.posthouse.jobs.Tick;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.records.RecordKind;
 
 /// What the owner of a virtual server does for its users in the background: quota warnings and the upkeep of team
 /// mailboxes.
@@ -34,6 +35,11 @@ public final class UserUpkeep implements Feature {
     public UserUpkeep(LocalNode node) {
         this.node = node;
         this.runner = node.background().lightJobRunner("users");
+    }
+
+    @Override
+    public List<RecordKind<?>> recordKinds() {
+        return List.of(QuotaWarnings.WARNED);
     }
 
     @Override

@@ -35,7 +35,7 @@ public final class Outbox {
 
     static final Duration ACTIVE_FOR = Duration.ofMinutes(10);
 
-    private static final RecordKind<Long> NEXT =
+    static final RecordKind<Long> NEXT =
             RecordKind.ofUser("dav/outbox-next", RecordCodec.NUMBER, RecordLifetime.TRANSIENT);
     /// Of one change, which has to fit into a log entry.
     private static final int BYTES_MAX = 700_000;

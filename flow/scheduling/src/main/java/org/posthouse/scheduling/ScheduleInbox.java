@@ -22,9 +22,9 @@ import org.posthouse.mailstore.records.RecordLifetime;
 public record ScheduleInbox(UserCollections collections) implements ItemSource {
     private static final int MESSAGES_MAX = 50;
     private static final int CHARS_MAX = 50_000;
-    private static final RecordKind<StoredItem> MESSAGES =
+    static final RecordKind<StoredItem> MESSAGES =
             RecordKind.ofUser("dav/inbox/", RecordCodec.json(StoredItem.class), RecordLifetime.TRANSIENT);
-    private static final RecordKind<Long> NEXT =
+    static final RecordKind<Long> NEXT =
             RecordKind.ofUser("dav/inbox-next", RecordCodec.NUMBER, RecordLifetime.TRANSIENT);
 
     void add(CollectionChange change, String uid, String text, Instant now) {

@@ -11,7 +11,7 @@ import org.posthouse.mailstore.records.RecordLifetime;
 /// A schedule tag is an event's ETag, but for replies that were noted since (RFC 6638, 3.2.10). So only a reply stores
 /// one, and any other change ends it.
 public final class ScheduleTags {
-    private static final RecordKind<Kept> KIND =
+    static final RecordKind<Kept> KIND =
             RecordKind.ofUser("dav/schedule-tag/", RecordCodec.json(Kept.class), RecordLifetime.TRANSIENT);
 
     /// @param etag for which the tag holds

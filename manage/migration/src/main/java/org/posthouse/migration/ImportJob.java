@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
 /// finds the request without a report, and begins it again where the memos say.
 final class ImportJob {
     private static final Logger LOG = LoggerFactory.getLogger(ImportJob.class);
-    private static final RecordKind<ImportReport> REPORT =
+    static final RecordKind<ImportReport> REPORT =
             RecordKind.ofUser("imap-report", RecordCodec.json(ImportReport.class), RecordLifetime.STORE);
 
     /// A pass that takes no longer leaves little for the cut-over.

@@ -31,7 +31,7 @@ import org.posthouse.sieve.SieveScript;
 /// Safe to repeat: it copies only what has changed there since the last import, and never over a change made here.
 public final class ScriptImport {
     /// The digest of each script as last imported, by name; under the empty key, the name of the active one.
-    private static final RecordKind<String> IMPORTED =
+    static final RecordKind<String> IMPORTED =
             RecordKind.ofUser("sieve-import/", RecordCodec.TEXT, RecordLifetime.STORE);
 
     private static final int CONFLICTS_MAX = 20;

@@ -28,10 +28,9 @@ import org.posthouse.mailstore.records.RecordLifetime;
 /// | `imap-uid/LINK/GENERATION/UID` | the message's UID here |
 /// | the same and `/` | its flags when both sides last agreed, unless that is `\Seen` alone |
 final class SyncState {
-    private static final RecordKind<FolderLink> LINKS =
+    static final RecordKind<FolderLink> LINKS =
             RecordKind.ofUser("imap/", RecordCodec.json(FolderLink.class), RecordLifetime.STORE);
-    private static final RecordKind<String> PAIRS =
-            RecordKind.ofUser("imap-uid/", RecordCodec.TEXT, RecordLifetime.STORE);
+    static final RecordKind<String> PAIRS = RecordKind.ofUser("imap-uid/", RecordCodec.TEXT, RecordLifetime.STORE);
     private static final Flags USUAL = Flags.of(Flags.SEEN);
     private static final int COMMIT_CHARS = 256 << 10;
 

@@ -1,6 +1,5 @@
 package org.posthouse.backup;
 
-import org.posthouse.link.call.Offer;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -18,6 +17,7 @@ import org.posthouse.link.LinkStream;
 import org.posthouse.link.Opening;
 import org.posthouse.link.call.Codec;
 import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.Offer;
 import org.posthouse.link.call.RequestCodec;
 import org.posthouse.wire.LogText;
 import org.slf4j.Logger;

@@ -1,6 +1,5 @@
 package org.posthouse.backup;
 
-import org.posthouse.link.call.Offer;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -18,6 +17,7 @@ import org.posthouse.link.LinkService;
 import org.posthouse.link.LinkStream;
 import org.posthouse.link.call.Codec;
 import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.Offer;
 import org.posthouse.link.call.RequestCodec;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreSnapshot;

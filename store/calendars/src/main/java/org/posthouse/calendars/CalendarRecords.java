@@ -3,7 +3,9 @@ package org.posthouse.calendars;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
+import org.posthouse.calendars.files.BatchImport;
 import org.posthouse.calendars.format.TimeRange;
 import org.posthouse.mailstore.UserData;
 import org.posthouse.mailstore.records.RecordCodec;
@@ -13,7 +15,7 @@ import org.posthouse.mailstore.records.VersionedKind;
 
 /// The stored format. Collections and items are permanent. All else is derived from them, or is about requests under
 /// way, and is not restored.
-final class CalendarRecords {
+public final class CalendarRecords {
     /// By [CollectionId#key]. A default collection has none until it is changed.
     static final RecordKind<CollectionSettings> COLLECTIONS = RecordKind.<CollectionSettings>ofUser(
                     "dav/collection/", RecordCodec.json(CollectionSettings.class), RecordLifetime.PERMANENT)
@@ -61,6 +63,32 @@ final class CalendarRecords {
     }
 
     private CalendarRecords() {}
+
+    /// Returns the kinds of this module, which has no feature of its own.
+    public static List<RecordKind<?>> recordKinds() {
+        return List.of(
+                COLLECTIONS,
+                TOTALS,
+                BY_END,
+                LONG_BY_END,
+                BY_UID,
+                VERSIONS,
+                INDEX,
+                PURGING,
+                DeletionRecords.ENTRIES,
+                DeletionRecords.TEXTS,
+                DeletionRecords.OF_COLLECTION,
+                DeletionRecords.SUM,
+                DeletionRecords.USERS,
+                HeldItems.VERSIONS,
+                HeldItems.SIZES,
+                HeldItems.BEGUN,
+                Receipts.OUTCOMES,
+                Receipts.QUEUE,
+                Receipts.ENDS,
+                BatchImport.TARGETS,
+                BatchImport.IMPORTED);
+    }
 
     static <T> RecordKind<T> derived(String name, RecordCodec<T> codec) {
         return RecordKind.ofUser("dav/" + name, codec, RecordLifetime.TRANSIENT);

@@ -19,15 +19,15 @@ import org.posthouse.mailstore.records.Records;
 /// The versions that a legal hold preserves. They are records of the account of [HeldMail], so they move, are backed
 /// up and end with its mail. A version is written before the change that loses it, and a repeat has the same key.
 public final class HeldItems {
-    private static final RecordKind<LostItem> VERSIONS =
+    static final RecordKind<LostItem> VERSIONS =
             RecordKind.ofUser("dav/held/version/", RecordCodec.json(LostItem.class), RecordLifetime.PERMANENT);
 
     /// By the same keys, so that adding them up reads no text.
-    private static final RecordKind<Long> SIZES =
+    static final RecordKind<Long> SIZES =
             RecordKind.ofUser("dav/held/size/", RecordCodec.NUMBER, RecordLifetime.PERMANENT);
 
     /// Under the empty key, once what could be undeleted at the start of the hold is preserved.
-    private static final RecordKind<String> BEGUN = CalendarRecords.derived("held/begun", RecordCodec.TEXT);
+    static final RecordKind<String> BEGUN = CalendarRecords.derived("held/begun", RecordCodec.TEXT);
 
     private HeldItems() {}
 

@@ -15,10 +15,9 @@ record Receipts(UserCollections owner) {
     /// Whatever the clock says.
     static final int KEPT_MIN = 100;
 
-    private static final RecordKind<Long> OUTCOMES = CalendarRecords.derived("receipt/", RecordCodec.NUMBER);
-    private static final RecordKind<Slot> QUEUE =
-            CalendarRecords.derived("receipt-queue/", RecordCodec.json(Slot.class));
-    private static final RecordKind<Ends> ENDS = CalendarRecords.derived("receipt-ends", RecordCodec.json(Ends.class));
+    static final RecordKind<Long> OUTCOMES = CalendarRecords.derived("receipt/", RecordCodec.NUMBER);
+    static final RecordKind<Slot> QUEUE = CalendarRecords.derived("receipt-queue/", RecordCodec.json(Slot.class));
+    static final RecordKind<Ends> ENDS = CalendarRecords.derived("receipt-ends", RecordCodec.json(Ends.class));
 
     record Slot(String key, long seconds) {}
 

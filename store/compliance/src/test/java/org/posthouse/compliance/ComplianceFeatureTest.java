@@ -6,19 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.posthouse.compliance.TestHost.ANN;
 import static org.posthouse.compliance.TestHost.BOB;
 
-import org.posthouse.cluster.directory.DirectoryImage.User;
-import org.posthouse.mailstore.Action;
-import org.posthouse.mailstore.move.MoveStep;
-import org.posthouse.mailstore.MoveScope;
-import org.posthouse.calendars.format.TimeRange;
-import org.posthouse.calendars.CollectionId;
-import org.posthouse.calendars.format.CalendarItems;
-import org.posthouse.calendars.StoredItem;
-import org.posthouse.testkit.DavTexts;
-import java.time.Instant;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -26,12 +17,21 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.calendars.CollectionId;
+import org.posthouse.calendars.StoredItem;
+import org.posthouse.calendars.format.CalendarItems;
+import org.posthouse.calendars.format.TimeRange;
 import org.posthouse.cluster.change.Command;
+import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkServices;
 import org.posthouse.link.Opening;
 import org.posthouse.link.call.CallRefusedException;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.MoveScope;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.move.MoveStep;
+import org.posthouse.testkit.DavTexts;
 
 /// Pins the call's released bytes, and runs the feature's ticks by hand.
 class ComplianceFeatureTest {

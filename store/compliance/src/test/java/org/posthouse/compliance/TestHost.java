@@ -1,8 +1,5 @@
 package org.posthouse.compliance;
 
-import org.posthouse.mailstore.ObjectNumbers;
-import org.posthouse.mailstore.Memos;
-import org.posthouse.mailstore.StoreSource;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,10 +26,13 @@ import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.ForwardingStore;
 import org.posthouse.mailstore.Gate;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.Memos;
 import org.posthouse.mailstore.NewBody;
+import org.posthouse.mailstore.ObjectNumbers;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreService;
 import org.posthouse.mailstore.StoreSettings;
+import org.posthouse.mailstore.StoreSource;
 import org.posthouse.mailstore.index.Meta;
 import org.posthouse.mailstore.index.StoreMemory;
 import org.posthouse.mailstore.records.Records;

@@ -23,11 +23,11 @@ import org.posthouse.mailstore.records.Records;
 
 /// Subscribes a user to all folders of their team mailboxes, since many clients show no others. Only the exceptions
 /// are stored, so new folders appear by themselves, and none stays behind when the user leaves the team.
-final class MemberStore extends ForwardingStore {
+public final class MemberStore extends ForwardingStore {
     private static final String OTHER_USERS = "Other Users/";
 
     /// By name in IMAP, the UIDVALIDITY of the folder: a later one of the same name is subscribed again.
-    private static final RecordKind<Long> UNSUBSCRIBED =
+    public static final RecordKind<Long> UNSUBSCRIBED =
             RecordKind.ofUser("team/unsubscribed/", RecordCodec.NUMBER, RecordLifetime.PERMANENT);
 
     /// Beyond so many records, those of folders that are gone are removed.

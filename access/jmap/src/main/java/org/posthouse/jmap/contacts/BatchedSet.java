@@ -24,9 +24,9 @@ import org.posthouse.mailstore.records.Records;
 
 /// Carries out a `/set` once. Its cards may not fit into one log entry, so it goes in batches, and each entry also
 /// stores how far the call has come. A repeat goes on from there, until the [Journal] has the whole answer.
-final class BatchedSet {
+public final class BatchedSet {
     /// By request and call.
-    private static final RecordKind<Progress> PROGRESS =
+    public static final RecordKind<Progress> PROGRESS =
             RecordKind.ofUser("jmap/contacts-set/", RecordCodec.json(Progress.class), RecordLifetime.TRANSIENT);
 
     private static final Duration PROGRESS_KEPT = Duration.ofDays(1);

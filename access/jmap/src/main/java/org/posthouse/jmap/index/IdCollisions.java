@@ -44,7 +44,7 @@ public final class IdCollisions {
     static final int COMPARISONS_UNNOTED_MAX = 50;
 
     private static final long BYTES_UNNOTED_MAX = 16 << 20;
-    private static final RecordKind<String> KIND =
+    public static final RecordKind<String> KIND =
             RecordKind.ofUser("jmap/id/", RecordCodec.TEXT, RecordLifetime.PERMANENT);
     private static final int CHUNK_BYTES = 64 << 10;
 

@@ -34,9 +34,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Sends one user's pushes, on a thread of its own. It ends when the user has no subscription or is not here.
-final class PushSubscriber {
+public final class PushSubscriber {
     /// What each subscription was last told, by its id. It is there once the verification was sent.
-    private static final RecordKind<Told> TOLD =
+    public static final RecordKind<Told> TOLD =
             RecordKind.ofUser("jmap/push-told/", RecordCodec.json(Told.class), RecordLifetime.TRANSIENT);
 
     private static final Logger LOG = LoggerFactory.getLogger(PushSubscriber.class);

@@ -32,7 +32,7 @@ public record PushSubscription(
         long expiresSeconds,
         List<String> types) {
     /// Backups leave them out, since they hold keys and last only days.
-    static final RecordKind<PushSubscription> KIND =
+    public static final RecordKind<PushSubscription> KIND =
             RecordKind.ofUser("jmap/push/", RecordCodec.json(PushSubscription.class), RecordLifetime.TRANSIENT);
 
     static final List<String> PROPERTIES = List.of("id", "deviceClientId", "verificationCode", "expires", "types");

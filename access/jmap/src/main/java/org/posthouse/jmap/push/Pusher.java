@@ -29,7 +29,7 @@ public final class Pusher implements AutoCloseable {
     public static final String VAPID = "urn:ietf:params:jmap:webpush-vapid";
 
     /// When each user last subscribed, in seconds, by stored name: under that key it goes along with a move.
-    static final RecordKind<Long> USERS =
+    public static final RecordKind<Long> USERS =
             RecordKind.ofServer("jmap-push", RecordCodec.NUMBER, RecordLifetime.TRANSIENT);
 
     private static final Logger LOG = LoggerFactory.getLogger(Pusher.class);

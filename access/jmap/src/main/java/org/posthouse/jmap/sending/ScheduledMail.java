@@ -37,12 +37,12 @@ public final class ScheduledMail {
     private static final Logger LOG = LoggerFactory.getLogger(ScheduledMail.class);
 
     /// By the submission's id.
-    static final RecordKind<ScheduledSend> SENDS =
+    public static final RecordKind<ScheduledSend> SENDS =
             RecordKind.ofUser("jmap/scheduled/", RecordCodec.json(ScheduledSend.class), RecordLifetime.TRANSIENT);
 
     /// When to look at a user's sends: never too late, perhaps too early. A move takes the record along, because its
     /// key is the user's stored name.
-    private static final RecordKind<Long> DUE =
+    public static final RecordKind<Long> DUE =
             RecordKind.ofServer("jmap-due", RecordCodec.NUMBER, RecordLifetime.TRANSIENT);
 
     private static final Duration DELAY_MAX = Duration.ofDays(366);

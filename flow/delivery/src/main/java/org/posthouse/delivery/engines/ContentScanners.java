@@ -16,8 +16,10 @@ import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.flow.Scanning;
 import org.posthouse.delivery.IncidentSink;
 import org.posthouse.delivery.SpoolSpace;
+import org.posthouse.delivery.scanning.ScanDecisions;
 import org.posthouse.delivery.scanning.ScanPolicies;
 import org.posthouse.delivery.scanning.ServerScanner;
+import org.posthouse.delivery.senders.UserSenders;
 import org.posthouse.feature.Feature;
 import org.posthouse.feature.LocalNode;
 import org.posthouse.feature.ServiceContext;
@@ -25,6 +27,7 @@ import org.posthouse.link.LinkServices;
 import org.posthouse.link.call.Offer;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.scan.Engines;
 import org.posthouse.scan.Scanner;
 import org.posthouse.scan.WatchedEngine;
@@ -50,6 +53,11 @@ public final class ContentScanners implements Feature, ResourceType<ServiceConte
         this.node = node;
         this.quarantines = quarantines;
         this.spools = spools;
+    }
+
+    @Override
+    public List<RecordKind<?>> recordKinds() {
+        return List.of(ScanDecisions.KIND, UserSenders.ENTRIES, UserSenders.USED);
     }
 
     @Override

@@ -22,7 +22,7 @@ import org.posthouse.scan.HeaderChange;
 ///
 /// A memo has a line for each treatment and header edit, and a last one with each recipient's line number.
 public final class ScanDecisions {
-    private static final RecordKind<Decided> KIND = RecordKind.ofServer(
+    public static final RecordKind<Decided> KIND = RecordKind.ofServer(
             "scan-decisions",
             new RecordCodec<>(ScanDecisions::encode, ScanDecisions::decode),
             RecordLifetime.TRANSIENT);

@@ -22,11 +22,11 @@ import org.posthouse.mailstore.records.RecordLifetime;
 public record UserSenders(MailStore store, String user) {
     public static final int ENTRIES_MAX = 2000;
 
-    private static final RecordKind<SenderAction> ENTRIES = RecordKind.ofUser(
+    public static final RecordKind<SenderAction> ENTRIES = RecordKind.ofUser(
             "sender/", new RecordCodec<>(SenderAction::word, SenderAction::of), RecordLifetime.PERMANENT);
 
     /// Written with each entry, so that mail for a user without a list costs one lookup.
-    private static final RecordKind<String> USED =
+    public static final RecordKind<String> USED =
             RecordKind.ofUser("sender-list", RecordCodec.TEXT, RecordLifetime.PERMANENT);
 
     public SortedMap<String, SenderAction> list() {

@@ -29,7 +29,7 @@ public record Grants(SortedMap<String, CalendarAccess> readers, String secret) {
     public static final int READERS_MAX = 1000;
 
     private static final Grants NONE = new Grants(Collections.emptySortedMap(), "");
-    private static final RecordKind<Grants> KIND =
+    public static final RecordKind<Grants> KIND =
             RecordKind.ofUser("dav/grants/", RecordCodec.json(Grants.class), RecordLifetime.PERMANENT);
 
     public static Grants of(UserCollections owner, String calendar) {

@@ -26,11 +26,11 @@ import org.posthouse.scheduling.ServerCalls;
 /// The calendars of others in a reader's home.
 public final class SharedCalendars {
     /// By [SharedName#owner]: who shares something with this user, and what that was when they last answered.
-    private static final RecordKind<Offer> SHARERS =
+    public static final RecordKind<Offer> SHARERS =
             RecordKind.ofUser("dav/sharer/", RecordCodec.json(Offer.class), RecordLifetime.PERMANENT);
 
     /// By [SharedName#text]: the name and colour that the reader has chosen.
-    private static final RecordKind<Personal> PERSONAL = RecordKind.<Personal>ofUser(
+    public static final RecordKind<Personal> PERSONAL = RecordKind.<Personal>ofUser(
                     "dav/personal/", RecordCodec.json(Personal.class), RecordLifetime.PERMANENT)
             .limit(UserCollections.SETTINGS_CHARS_MAX);
 

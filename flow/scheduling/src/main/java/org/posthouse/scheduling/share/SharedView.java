@@ -24,7 +24,7 @@ import org.posthouse.scheduling.itip.Parts;
 /// A calendar as a colleague sees it: private events have only their times, and the reminders are the colleague's own.
 public final class SharedView implements ItemSource {
     /// By the item's key.
-    private static final RecordKind<Alarms> ALARMS = RecordKind.<Alarms>ofUser(
+    public static final RecordKind<Alarms> ALARMS = RecordKind.<Alarms>ofUser(
                     "dav/alarms/", RecordCodec.json(Alarms.class), RecordLifetime.PERMANENT)
             .limit(200_000);
 

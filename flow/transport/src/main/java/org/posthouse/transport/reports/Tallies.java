@@ -28,7 +28,7 @@ public final class Tallies {
     private static final int ROW_CHARS_MAX = 4096;
     private static final int ENTRY_ROWS_MAX = 50;
     private static final Pattern DOMAIN = Pattern.compile("[a-z0-9_.-]{1,253}");
-    private static final RecordKind<Long> KIND =
+    public static final RecordKind<Long> KIND =
             RecordKind.ofServer("tallies", RecordCodec.NUMBER, RecordLifetime.TRANSIENT);
 
     private final Records<Long> memos;

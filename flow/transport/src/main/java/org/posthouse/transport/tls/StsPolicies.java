@@ -30,7 +30,7 @@ public final class StsPolicies {
     /// The policy of a domain that got no mail for so long is left to expire.
     private static final Duration IDLE_MAX = Duration.ofDays(35);
     private static final int FETCHES_MAX = 1000;
-    private static final RecordKind<Optional<Known>> KIND = RecordKind.ofServer(
+    public static final RecordKind<Optional<Known>> KIND = RecordKind.ofServer(
             "mta-sts",
             new RecordCodec<>(known -> known.map(Known::memo).orElse(""), Known::of),
             RecordLifetime.PERMANENT);

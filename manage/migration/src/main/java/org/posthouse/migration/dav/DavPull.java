@@ -36,7 +36,7 @@ import org.posthouse.mailstore.records.RecordLifetime;
 /// ETag has changed, and removes those that are gone there and unchanged here.
 public final class DavPull {
     /// By the hashes of the collection's source and the item's path.
-    private static final RecordKind<Seen> SEEN =
+    public static final RecordKind<Seen> SEEN =
             RecordKind.ofUser("dav-import/", RecordCodec.json(Seen.class), RecordLifetime.STORE);
 
     private static final int MULTIGET = 50;

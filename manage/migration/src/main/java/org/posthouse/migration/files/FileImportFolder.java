@@ -28,9 +28,10 @@ import org.posthouse.migration.KeywordLimit;
 
 /// One folder of a [FileImport]. A message is known by its whole content and by how often that came before in the
 /// source, so true twins stay two. It is left out if an earlier import remembers it, or if the folder holds it.
-final class FileImportFolder {
+public final class FileImportFolder {
     /// The UID of each imported message, by `FOLDER/MESSAGE`.
-    static final RecordKind<Long> IMPORTED = RecordKind.ofUser("file/", RecordCodec.NUMBER, RecordLifetime.STORE);
+    public static final RecordKind<Long> IMPORTED =
+            RecordKind.ofUser("file/", RecordCodec.NUMBER, RecordLifetime.STORE);
 
     private static final Pattern SEPARATOR = Pattern.compile("(\r\n)?From\\s");
     private static final int KEY_BYTES = 18;

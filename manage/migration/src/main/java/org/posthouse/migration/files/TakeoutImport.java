@@ -35,8 +35,8 @@ import org.posthouse.migration.ReservedNames;
 ///
 /// Each copy has a memo `takeout/MESSAGE/PLACEMENT/N`, where PLACEMENT is a digest of all the message's folders. A
 /// later run with the same placement adds the copies that an interruption left out.
-final class TakeoutImport {
-    private static final RecordKind<Long> COPIES =
+public final class TakeoutImport {
+    public static final RecordKind<Long> COPIES =
             RecordKind.ofUser("takeout/", RecordCodec.NUMBER, RecordLifetime.STORE);
     private static final Pattern TAKEOUT_FIELD = Pattern.compile("(?i)(X-GM-THRID|X-Gmail-Labels):");
     /// Bounds the memory of all folders' unsent batches together.

@@ -36,11 +36,11 @@ import org.posthouse.mailstore.records.RecordLifetime;
 /// replaced or removed only while it is as an import left it.
 public final class BatchImport {
     /// The collection's name here, by type and [SourceCollection#source].
-    private static final RecordKind<String> TARGETS =
+    public static final RecordKind<String> TARGETS =
             RecordKind.ofUser("dav/import/target/", RecordCodec.TEXT, RecordLifetime.STORE);
 
     /// The fingerprint, the [#mark] and the ETag of what was imported, by collection and hash of the UID.
-    private static final RecordKind<String> IMPORTED =
+    public static final RecordKind<String> IMPORTED =
             RecordKind.ofUser("dav/import/item/", RecordCodec.TEXT, RecordLifetime.STORE);
 
     private final UserCollections collections;

@@ -18,9 +18,9 @@ import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.RecordLifetime;
 
 /// Lets an arriving reply join the thread of the reply that it names as its root ([ThreadIds]).
-final class ReplyThreads {
+public final class ReplyThreads {
     /// A user's latest replies in a hash table of fixed size: in each bucket Message-ID and thread, the newest first.
-    private static final RecordKind<String> LATEST =
+    public static final RecordKind<String> LATEST =
             RecordKind.ofUser("thread/latest/", RecordCodec.TEXT, RecordLifetime.TRANSIENT);
 
     private static final int BUCKETS = 64;
