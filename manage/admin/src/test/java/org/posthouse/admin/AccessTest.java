@@ -106,7 +106,10 @@ class AccessTest {
 
     @Test
     void signInsAndSessionsAreBoundedAndNobodyEndsAnothers() throws IOException {
-        for (int i = 0; i < 60; i++) {
+        // A password that is asked for again counts as a sign-in, even if the change is then refused.
+        Account eva = new Account(cluster.n1.web(), null, cluster.user(EVA), HERE);
+        for (int i = 0; i < 30; i++) {
+            assertThatThrownBy(() -> eva.addAppPassword(PASSWORD, "")).hasMessageContaining("name");
             assertThat(signIn(EVA)).isNotEmpty();
         }
         assertThatThrownBy(() -> signIn(EVA)).hasMessageContaining("too many");
@@ -115,6 +118,7 @@ class AccessTest {
         }
         List<WebSession> all = WebSession.of(cluster.image(), cluster.user(BOB), cluster.millis());
         assertThat(all).hasSize(10);
+        assertThat(WebSession.list(cluster.image(), cluster.millis())).as("with Eva's").hasSize(20);
         assertThatThrownBy(() -> account().endSession(all.getFirst().id())).hasMessageContaining("no session");
     }
 
