@@ -118,7 +118,9 @@ class AccessTest {
         }
         List<WebSession> all = WebSession.of(cluster.image(), cluster.user(BOB), cluster.millis());
         assertThat(all).hasSize(10);
-        assertThat(WebSession.list(cluster.image(), cluster.millis())).as("with Eva's").hasSize(20);
+        assertThat(WebSession.list(cluster.image(), cluster.millis()))
+                .as("with Eva's")
+                .hasSize(20);
         assertThatThrownBy(() -> account().endSession(all.getFirst().id())).hasMessageContaining("no session");
     }
 

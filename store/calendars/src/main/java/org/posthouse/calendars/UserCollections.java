@@ -64,7 +64,8 @@ public final class UserCollections {
         return new UserCollections(store, user, store.memos().tableOf(user), clock).withIndex();
     }
 
-    /// The same by the name in the store, which a removed user has too.
+    /// Opens collections by the name in the store, which a removed user has too. [#confirm], [#usedBytes] and sync
+    /// tokens read that name as an address, which may have another holder by now.
     public static UserCollections openStored(MailStore store, String storedAs, InstantSource clock) {
         return new UserCollections(store, storedAs, Memos.userTable(storedAs), clock).withIndex();
     }
