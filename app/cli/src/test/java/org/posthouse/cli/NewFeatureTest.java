@@ -82,7 +82,7 @@ class NewFeatureTest {
         nodes.remove(Calls.ownerOf(control.image(), "vs1")).close();
         assertThat(postmarks()).as("asked during the failover").containsExactly(one);
         Postmark two = deliver("two@example.net");
-        assertThat(two.signedBy()).isNotEqualTo(one.signedBy());
+        assertThat(two.signedBy()).isIn(nodes.keySet());
 
         run("user move ann --to vs2");
         assertThat(control.image().directory().users().get(ANN).virtualServer()).isEqualTo("vs2");
