@@ -20,7 +20,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.ReentrantLock;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import org.slf4j.Logger;
@@ -49,9 +48,8 @@ public final class Admission implements AutoCloseable {
     private final Decision decision;
     private final Semaphore places = new Semaphore(AT_ONCE_MAX);
     private final AtomicInteger wrong = new AtomicInteger();
-    private final ReentrantLock deciding = new ReentrantLock();
     private final CompletableFuture<List<String>> joined = new CompletableFuture<>();
-    private volatile Given given; // written under `deciding`
+    private volatile Given given; // written under this
 
     /// Whom the token was used for, and what that one was told.
     private record Given(List<String> hosts, X509Certificate peer, X509Certificate server, byte[] answer) {}
@@ -217,8 +215,7 @@ public final class Admission implements AutoCloseable {
         PublicKey peerKey = key(read(in));
         PublicKey serverKey = key(read(in));
         byte[] claims = read(in);
-        deciding.lock();
-        try {
+        synchronized (this) {
             if (joined.isDone() || door.isClosed()) {
                 refuse(out, "the token was used or withdrawn");
                 return;
@@ -250,8 +247,6 @@ public final class Admission implements AutoCloseable {
             out.flush();
             var _ = in.readByte(); // until then, whoever lost the answer may ask again
             joined.complete(given.hosts);
-        } finally {
-            deciding.unlock();
         }
     }
 

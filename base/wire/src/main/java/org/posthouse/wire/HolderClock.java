@@ -1,6 +1,5 @@
 package org.posthouse.wire;
 
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 
 /// The clock of whoever holds what another takes after a while: at least as much time has passed as it says, in
@@ -16,8 +15,7 @@ public final class HolderClock implements LongSupplier {
 
     private final LongSupplier boot;
     private final LongSupplier timeOfDay;
-    private final ReentrantLock lock = new ReentrantLock();
-    private long between; // time of day less time since the start, as it was at the last look; under lock, as below
+    private long between; // time of day less time since the start, as it was at the last look; under this, as below
     private long stopped;
 
     /// The machine's.
@@ -32,18 +30,13 @@ public final class HolderClock implements LongSupplier {
     }
 
     @Override
-    public long getAsLong() {
-        lock.lock();
-        try {
-            long sinceBoot = boot.getAsLong();
-            long now = timeOfDay.getAsLong() - sinceBoot;
-            if (now - between > JUMP_MILLIS) {
-                stopped += now - between;
-            }
-            between = now;
-            return sinceBoot + stopped;
-        } finally {
-            lock.unlock();
+    public synchronized long getAsLong() {
+        long sinceBoot = boot.getAsLong();
+        long now = timeOfDay.getAsLong() - sinceBoot;
+        if (now - between > JUMP_MILLIS) {
+            stopped += now - between;
         }
+        between = now;
+        return sinceBoot + stopped;
     }
 }

@@ -10,7 +10,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreException;
@@ -30,8 +29,7 @@ final class BodyRepairs {
     private final Supplier<Optional<StorageGroup>> replica;
     private final Supplier<List<String>> others;
     private final Source source;
-    private final ReentrantLock lock = new ReentrantLock();
-    // under lock
+    // under this
     private final Deque<Long> waiting = new ArrayDeque<>();
     private final Set<Long> known = new HashSet<>();
     private boolean working;
@@ -65,20 +63,15 @@ final class BodyRepairs {
     /// Takes up that a body is damaged; returns at once.
     ///
     /// @param what was found
-    void found(long bodyId, String what) {
-        lock.lock();
-        try {
-            if (known.size() >= WAITING_MAX || !known.add(bodyId)) {
-                return;
-            }
-            LOG.warn("{}: body {} is damaged on this replica: {}", virtualServer, bodyId, what);
-            waiting.add(bodyId);
-            if (!working) {
-                working = true;
-                Thread.ofVirtual().name("repair-" + virtualServer).start(this::work);
-            }
-        } finally {
-            lock.unlock();
+    synchronized void found(long bodyId, String what) {
+        if (known.size() >= WAITING_MAX || !known.add(bodyId)) {
+            return;
+        }
+        LOG.warn("{}: body {} is damaged on this replica: {}", virtualServer, bodyId, what);
+        waiting.add(bodyId);
+        if (!working) {
+            working = true;
+            Thread.ofVirtual().name("repair-" + virtualServer).start(this::work);
         }
     }
 
@@ -99,24 +92,14 @@ final class BodyRepairs {
         }
     }
 
-    private Optional<Long> next() {
-        lock.lock();
-        try {
-            Long first = waiting.poll();
-            working = first != null;
-            return Optional.ofNullable(first);
-        } finally {
-            lock.unlock();
-        }
+    private synchronized Optional<Long> next() {
+        Long first = waiting.poll();
+        working = first != null;
+        return Optional.ofNullable(first);
     }
 
-    private void done(long body) {
-        lock.lock();
-        try {
-            known.remove(body);
-        } finally {
-            lock.unlock();
-        }
+    private synchronized void done(long body) {
+        known.remove(body);
     }
 
     private void repair(StorageGroup here, long body, String node) throws IOException {

@@ -10,7 +10,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -39,9 +38,8 @@ final class FrontEndTable {
     private static final String PEER = "front-end:";
 
     private final LongSupplier millis;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final SortedMap<String, Heard> heard = new TreeMap<>(); // under lock
-    private final FrontEndRoutes routes = new FrontEndRoutes(); // under lock
+    private final SortedMap<String, Heard> heard = new TreeMap<>(); // under this
+    private final FrontEndRoutes routes = new FrontEndRoutes(); // under this
     private volatile Runnable back = () -> {};
 
     private record Heard(Map<String, String> fields, Link from, long at, FrontEndProcesses processes) {
@@ -83,8 +81,7 @@ final class FrontEndTable {
         Map<String, String> fields = new TreeMap<>(told);
         fields.replaceAll((_, said) -> LogText.escaped(said)); // operators' terminals show it
         boolean missed;
-        lock.lock();
-        try {
+        synchronized (this) {
             Heard before = heard.get(name);
             if (before == null && heard.size() >= FRONT_ENDS_MAX) {
                 return;
@@ -94,8 +91,6 @@ final class FrontEndTable {
             heard.put(name, new Heard(fields, from, now, processes));
             routes.heard(name, told.get(FrontEndRoutes.FIELD), now);
             missed = before == null || now - before.at > MISSED_AFTER_MILLIS;
-        } finally {
-            lock.unlock();
         }
         if (missed) {
             back.run();
@@ -108,8 +103,7 @@ final class FrontEndTable {
     SortedMap<String, Facts.FrontEnd> facts(long watchedMillis) {
         long now = millis.getAsLong();
         SortedMap<String, Facts.FrontEnd> facts = new TreeMap<>();
-        lock.lock();
-        try {
+        synchronized (this) {
             heard.forEach((name, each) -> {
                 if (now - each.at <= watchedMillis) {
                     facts.put(
@@ -122,36 +116,26 @@ final class FrontEndTable {
                                     each.trouble()));
                 }
             });
-        } finally {
-            lock.unlock();
         }
         return facts;
     }
 
     /// See [FrontEndRoutes#unserved].
-    SortedMap<String, List<String>> unserved(ClusterImage image, ClusterImage groups) {
-        lock.lock();
-        try {
-            return routes.unserved(
-                    image, groups, millis.getAsLong(), TrustedClock.system().millis());
-        } finally {
-            lock.unlock();
-        }
+    synchronized SortedMap<String, List<String>> unserved(ClusterImage image, ClusterImage groups) {
+        return routes.unserved(
+                image, groups, millis.getAsLong(), TrustedClock.system().millis());
     }
 
     /// As ways out for mail.
     List<FrontEndExit> exits() {
         long now = millis.getAsLong();
         List<FrontEndExit> exits = new ArrayList<>();
-        lock.lock();
-        try {
+        synchronized (this) {
             heard.forEach((name, each) -> {
                 String helo = each.helo();
                 boolean ready = !helo.isEmpty() && each.from.up() && now - each.at <= DOWN_AFTER_MILLIS;
                 exits.add(new FrontEndExit(name, helo, each.from, each.addresses("holds"), ready));
             });
-        } finally {
-            lock.unlock();
         }
         return exits;
     }
@@ -180,12 +164,9 @@ final class FrontEndTable {
     List<StatusReport.FrontEndStatus> status(FrontEnds wanted, boolean sending) {
         long now = millis.getAsLong();
         List<StatusReport.FrontEndStatus> all = new ArrayList<>();
-        lock.lock();
-        try {
+        synchronized (this) {
             heard.values().removeIf(each -> now - each.at > FORGOTTEN_AFTER_MILLIS);
             heard.forEach((name, each) -> all.add(status(name, each, now, wanted, sending)));
-        } finally {
-            lock.unlock();
         }
         return List.copyOf(all);
     }

@@ -11,7 +11,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -57,8 +56,7 @@ public final class Heartbeats implements AutoCloseable {
     private final Map<String, HeartbeatCodec> readers = new ConcurrentHashMap<>(); // by peer
     private final NudgedLoop sending = new NudgedLoop("heartbeats", HeartbeatTable.HEARTBEAT_MILLIS, this::beat);
     private Predicate<Link> vouched; // set before `sending` starts
-    private final ReentrantLock lock = new ReentrantLock();
-    private final HeartbeatExchange exchange = new HeartbeatExchange(millis()); // under lock, as all below
+    private final HeartbeatExchange exchange = new HeartbeatExchange(millis()); // under this, as all below
     private final SortedMap<String, Certificates.Certificate> certificates = new TreeMap<>();
 
     /// @param written by the sender's [HeartbeatCodec], which has state and so is no part of the notice
@@ -191,22 +189,12 @@ public final class Heartbeats implements AutoCloseable {
         return locked(() -> new TreeMap<>(certificates));
     }
 
-    private <T> T locked(Supplier<T> work) {
-        lock.lock();
-        try {
-            return work.get();
-        } finally {
-            lock.unlock();
-        }
+    private synchronized <T> T locked(Supplier<T> work) {
+        return work.get();
     }
 
-    private void change(Runnable work) {
-        lock.lock();
-        try {
-            work.run();
-        } finally {
-            lock.unlock();
-        }
+    private synchronized void change(Runnable work) {
+        work.run();
     }
 
     @Override

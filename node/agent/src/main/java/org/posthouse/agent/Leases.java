@@ -1,7 +1,6 @@
 package org.posthouse.agent;
 
 import java.util.SortedMap;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import org.posthouse.cluster.heartbeat.Facts;
 import org.posthouse.cluster.heartbeat.LeaseWord;
@@ -22,8 +21,7 @@ final class Leases implements OwnershipAuthority {
     private final LongSupplier clock;
     private final long process;
     private final Runnable answered;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final NodeLease lease = new NodeLease(); // under lock
+    private final NodeLease lease = new NodeLease(); // under this
 
     /// @param node this node
     /// @param clock milliseconds since the machine was started
@@ -38,33 +36,18 @@ final class Leases implements OwnershipAuthority {
     }
 
     /// What a heartbeat with these memberships says.
-    LeaseWord say(SortedMap<String, Facts.Membership> groups) {
-        lock.lock();
-        try {
-            return lease.say(Facts.open(groups), clock.getAsLong());
-        } finally {
-            lock.unlock();
-        }
+    synchronized LeaseWord say(SortedMap<String, Facts.Membership> groups) {
+        return lease.say(Facts.open(groups), clock.getAsLong());
     }
 
     /// See [NodeLease#giveBack].
-    void giveBack(String virtualServer) {
-        lock.lock();
-        try {
-            lease.giveBack(virtualServer);
-        } finally {
-            lock.unlock();
-        }
+    synchronized void giveBack(String virtualServer) {
+        lease.giveBack(virtualServer);
     }
 
     /// See [NodeLease#acknowledged].
-    boolean acknowledged() {
-        lock.lock();
-        try {
-            return lease.acknowledged(clock.getAsLong());
-        } finally {
-            lock.unlock();
-        }
+    synchronized boolean acknowledged() {
+        return lease.acknowledged(clock.getAsLong());
     }
 
     @Override
@@ -73,13 +56,8 @@ final class Leases implements OwnershipAuthority {
     }
 
     @Override
-    public long leftMillis(String virtualServer) {
-        lock.lock();
-        try {
-            return lease.left(virtualServer, clock.getAsLong());
-        } finally {
-            lock.unlock();
-        }
+    public synchronized long leftMillis(String virtualServer) {
+        return lease.left(virtualServer, clock.getAsLong());
     }
 
     @Override
@@ -102,11 +80,8 @@ final class Leases implements OwnershipAuthority {
         if (answer.process() != process) {
             return;
         }
-        lock.lock();
-        try {
+        synchronized (this) {
             lease.answered(answer);
-        } finally {
-            lock.unlock();
         }
         if (!answer.granted().isEmpty()) {
             answered.run();

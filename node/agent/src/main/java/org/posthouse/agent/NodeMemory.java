@@ -9,15 +9,13 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.locks.ReentrantLock;
 import org.posthouse.wire.AtomicFiles;
 
 /// What a node must not forget of itself: under which incarnation it began with an empty folder, and which groups it
 /// has held since. So a replica that is gone is told from one that was never there. One file, replaced whole.
 final class NodeMemory {
     private final Path file;
-    private final ReentrantLock lock = new ReentrantLock();
-    private volatile State state; // written under lock
+    private volatile State state; // written under this
 
     /// @param incarnation 0 before the node took part in any cluster
     /// @param held highest incarnation under which each group was held
@@ -57,76 +55,41 @@ final class NodeMemory {
                 : new State(0, new TreeMap<>(), false, null, false);
     }
 
-    int incarnation() {
-        lock.lock();
-        try {
-            return state.incarnation();
-        } finally {
-            lock.unlock();
-        }
+    synchronized int incarnation() {
+        return state.incarnation();
     }
 
-    OptionalInt held(String group) {
-        lock.lock();
-        try {
-            Integer incarnation = state.held().get(group);
-            return incarnation == null ? OptionalInt.empty() : OptionalInt.of(incarnation);
-        } finally {
-            lock.unlock();
-        }
+    synchronized OptionalInt held(String group) {
+        Integer incarnation = state.held().get(group);
+        return incarnation == null ? OptionalInt.empty() : OptionalInt.of(incarnation);
     }
 
-    SortedMap<String, Integer> held() {
-        lock.lock();
-        try {
-            return new TreeMap<>(state.held());
-        } finally {
-            lock.unlock();
-        }
+    synchronized SortedMap<String, Integer> held() {
+        return new TreeMap<>(state.held());
     }
 
     /// Whether the node held its groups as a witness when it last took part in one.
-    boolean witness() {
-        lock.lock();
-        try {
-            return state.witness();
-        } finally {
-            lock.unlock();
-        }
+    synchronized boolean witness() {
+        return state.witness();
     }
 
     /// The node begins under an incarnation: nothing is held.
-    void begin(int incarnation) throws IOException {
-        lock.lock();
-        try {
-            save(new State(incarnation, new TreeMap<>(), false, state.discarded(), false));
-        } finally {
-            lock.unlock();
-        }
+    synchronized void begin(int incarnation) throws IOException {
+        save(new State(incarnation, new TreeMap<>(), false, state.discarded(), false));
     }
 
     /// Notes replicas that must be replaced.
     ///
     /// @param whole whether the node counts as wiped
-    void discard(Collection<String> groups, Discard why, boolean whole) throws IOException {
-        lock.lock();
-        try {
-            SortedMap<String, Discard> discarded = new TreeMap<>(state.discarded());
-            groups.forEach(group -> discarded.put(group, why));
-            save(new State(state.incarnation(), state.held(), state.witness(), discarded, state.rolledBack() || whole));
-        } finally {
-            lock.unlock();
-        }
+    synchronized void discard(Collection<String> groups, Discard why, boolean whole) throws IOException {
+        SortedMap<String, Discard> discarded = new TreeMap<>(state.discarded());
+        groups.forEach(group -> discarded.put(group, why));
+        save(new State(state.incarnation(), state.held(), state.witness(), discarded, state.rolledBack() || whole));
     }
 
     /// Withdraws every [#discard]: an operator has recovered the cluster from these replicas.
-    void trustAgain() throws IOException {
-        lock.lock();
-        try {
-            save(new State(state.incarnation(), state.held(), state.witness(), null, false));
-        } finally {
-            lock.unlock();
-        }
+    synchronized void trustAgain() throws IOException {
+        save(new State(state.incarnation(), state.held(), state.witness(), null, false));
     }
 
     /// Never waits for the disk.
@@ -142,37 +105,22 @@ final class NodeMemory {
     /// To be called before the group's folder is made.
     ///
     /// @param witness whether it is held without state: of a node, all are or none is
-    void hold(String group, int incarnation, boolean witness) throws IOException {
-        lock.lock();
-        try {
-            SortedMap<String, Integer> held = new TreeMap<>(state.held());
-            held.put(group, incarnation);
-            save(state.holding(held, witness, group));
-        } finally {
-            lock.unlock();
-        }
+    synchronized void hold(String group, int incarnation, boolean witness) throws IOException {
+        SortedMap<String, Integer> held = new TreeMap<>(state.held());
+        held.put(group, incarnation);
+        save(state.holding(held, witness, group));
     }
 
     /// To be called after the group's folder was deleted.
-    void drop(String group) throws IOException {
-        lock.lock();
-        try {
-            SortedMap<String, Integer> held = new TreeMap<>(state.held());
-            if (held.remove(group) != null || discarded(group).isPresent()) {
-                save(state.holding(held, state.witness(), group));
-            }
-        } finally {
-            lock.unlock();
+    synchronized void drop(String group) throws IOException {
+        SortedMap<String, Integer> held = new TreeMap<>(state.held());
+        if (held.remove(group) != null || discarded(group).isPresent()) {
+            save(state.holding(held, state.witness(), group));
         }
     }
 
-    private void save(State next) throws IOException {
-        lock.lock();
-        try {
-            AtomicFiles.write(file, Json.bytes(next));
-            state = next;
-        } finally {
-            lock.unlock();
-        }
+    private synchronized void save(State next) throws IOException {
+        AtomicFiles.write(file, Json.bytes(next));
+        state = next;
     }
 }

@@ -17,7 +17,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.posthouse.cluster.ClusterImage;
@@ -61,8 +60,7 @@ final class RollbackWatch implements LinkListener, PeerGate, AutoCloseable {
     private final NudgedLoop saving = new NudgedLoop("run-history", RollbackMachine.GREET_MILLIS, this::save);
     private final Set<String> beingGreeted = ConcurrentHashMap.newKeySet();
     private final Map<String, Clone> clones = new ConcurrentHashMap<>();
-    private final ReentrantLock lock = new ReentrantLock(); // never held while the disk is used
-    private final RollbackMachine machine; // under lock
+    private final RollbackMachine machine; // under this, which is never held while the disk is used
 
     /// @param cluster its id: a recovered cluster begins without memories
     private record Stored(String cluster, RollbackMachine.Saved saved) {}
@@ -107,13 +105,8 @@ final class RollbackWatch implements LinkListener, PeerGate, AutoCloseable {
         greeting.start();
     }
 
-    private <T> T ask(Function<RollbackMachine, T> question) {
-        lock.lock();
-        try {
-            return question.apply(machine);
-        } finally {
-            lock.unlock();
-        }
+    private synchronized <T> T ask(Function<RollbackMachine, T> question) {
+        return question.apply(machine);
     }
 
     private void tell(Runnable change) {
@@ -227,21 +220,16 @@ final class RollbackWatch implements LinkListener, PeerGate, AutoCloseable {
     }
 
     @Override
-    public boolean admits(GroupName group, String node, boolean vote) {
-        lock.lock();
-        try {
-            // The machine is read first: it lets a verdict go only after the node's memory has it.
-            if (!machine.admits(node, Heartbeats.millis())
-                    || remembered.discarded(group.value()).isPresent()) {
-                return false;
-            }
-            if (vote) {
-                machine.votes(group.value());
-            }
-            return true;
-        } finally {
-            lock.unlock();
+    public synchronized boolean admits(GroupName group, String node, boolean vote) {
+        // The machine is read first: it lets a verdict go only after the node's memory has it.
+        if (!machine.admits(node, Heartbeats.millis())
+                || remembered.discarded(group.value()).isPresent()) {
+            return false;
         }
+        if (vote) {
+            machine.votes(group.value());
+        }
+        return true;
     }
 
     // ---- verdicts and the disk

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
 import org.posthouse.cluster.Programs;
 import org.posthouse.cluster.ResourceType;
 import org.posthouse.cluster.node.LeaseBook;
@@ -46,10 +45,9 @@ final class OutsideProgram implements ResourceType.Resource {
     private final Path note;
     private final BoundedLog log;
     private final String name;
-    private final ReentrantLock lock = new ReentrantLock();
     private volatile ProgramAccount account = ProgramAccount.NODE; // found before any command is run
-    private Guard guard; // under lock; null while it is not to run
-    private long endings; // under lock: what began before one of them must not start anything after it
+    private Guard guard; // under this; null while it is not to run
+    private long endings; // under this: what began before one of them must not start anything after it
 
     /// The guard of a running program.
     private record Guard(Process process, OutputStream orders) {
@@ -111,13 +109,8 @@ final class OutsideProgram implements ResourceType.Resource {
         }
     }
 
-    private long endings() {
-        lock.lock();
-        try {
-            return endings;
-        } finally {
-            lock.unlock();
-        }
+    private synchronized long endings() {
+        return endings;
     }
 
     private Guard start(long begun) throws IOException {
@@ -128,8 +121,7 @@ final class OutsideProgram implements ResourceType.Resource {
         ProcessBuilder builder = command(
                 List.of("bash", script.toString(), property(GenericService.START), note.toString(), text(left)));
         builder.command().addAll(account.prefix());
-        lock.lock();
-        try {
+        synchronized (this) {
             if (endings != begun) {
                 throw new IOException("it was taken offline meanwhile");
             }
@@ -140,8 +132,6 @@ final class OutsideProgram implements ResourceType.Resource {
             // A platform thread: native calls elsewhere may hold all carriers of virtual ones for a while.
             Thread.ofPlatform().daemon().name("guard-" + name).start(() -> tell(started));
             return started;
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -235,16 +225,11 @@ final class OutsideProgram implements ResourceType.Resource {
         terminate();
     }
 
-    private Guard taken() {
-        lock.lock();
-        try {
-            endings++;
-            Guard running = guard;
-            guard = null;
-            return running;
-        } finally {
-            lock.unlock();
-        }
+    private synchronized Guard taken() {
+        endings++;
+        Guard running = guard;
+        guard = null;
+        return running;
     }
 
     /// Ends the guard, which kills the program with all that it started; if it does not, they are killed from here.
@@ -313,13 +298,8 @@ final class OutsideProgram implements ResourceType.Resource {
     // ---- health
 
     @Override
-    public boolean looksAlive() {
-        lock.lock();
-        try {
-            return guard != null && guard.lives();
-        } finally {
-            lock.unlock();
-        }
+    public synchronized boolean looksAlive() {
+        return guard != null && guard.lives();
     }
 
     @Override

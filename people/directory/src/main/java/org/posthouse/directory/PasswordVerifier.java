@@ -16,7 +16,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -51,7 +50,6 @@ public final class PasswordVerifier {
     private final Duration waitMax;
     private final SecretKeySpec key;
     private final StoredPassword decoy;
-    private final ReentrantLock lock = new ReentrantLock();
     private final Map<String, Long> rememberedUntil = new LinkedHashMap<>();
     private final Map<String, FutureTask<Boolean>> underWay = new ConcurrentHashMap<>(); // by fingerprint
 
@@ -193,26 +191,16 @@ public final class PasswordVerifier {
         }
     }
 
-    private boolean remembers(String fingerprint) {
-        lock.lock();
-        try {
-            Long until = rememberedUntil.get(fingerprint);
-            return until != null && until - nanos.getAsLong() > 0;
-        } finally {
-            lock.unlock();
-        }
+    private synchronized boolean remembers(String fingerprint) {
+        Long until = rememberedUntil.get(fingerprint);
+        return until != null && until - nanos.getAsLong() > 0;
     }
 
-    private void remember(String fingerprint) {
-        lock.lock();
-        try {
-            rememberedUntil.remove(fingerprint);
-            if (rememberedUntil.size() >= REMEMBERED_MAX) {
-                rememberedUntil.remove(rememberedUntil.keySet().iterator().next());
-            }
-            rememberedUntil.put(fingerprint, nanos.getAsLong() + REMEMBERED_FOR.toNanos());
-        } finally {
-            lock.unlock();
+    private synchronized void remember(String fingerprint) {
+        rememberedUntil.remove(fingerprint);
+        if (rememberedUntil.size() >= REMEMBERED_MAX) {
+            rememberedUntil.remove(rememberedUntil.keySet().iterator().next());
         }
+        rememberedUntil.put(fingerprint, nanos.getAsLong() + REMEMBERED_FOR.toNanos());
     }
 }

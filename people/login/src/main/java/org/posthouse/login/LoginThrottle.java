@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SequencedMap;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import org.posthouse.wire.ConnectionLimits;
 
@@ -54,7 +53,6 @@ public final class LoginThrottle {
 
     private final Limits limits;
     private final LongSupplier nanoTime;
-    private final ReentrantLock lock = new ReentrantLock();
     private final Table<Guesser> guessers;
     private final Table<ConnectionLimits.Key> addresses;
     private final Table<String> users;
@@ -82,20 +80,15 @@ public final class LoginThrottle {
     /// Whether a password may be tried at all.
     ///
     /// @param user `""` if nobody has said
-    public boolean admits(InetAddress address, String user) {
-        lock.lock();
-        try {
-            long now = nanoTime.getAsLong();
-            String name = canonical(user);
-            ConnectionLimits.Key from = ConnectionLimits.Key.of(address);
-            return guessers.failures(new Guesser(from, name), now) < limits.perUserAtAddressMax()
-                    && addresses.failures(from, now) < limits.usersPerAddressMax()
-                    && (name.isEmpty()
-                            || users.failures(name, now) < limits.perUserMax()
-                            || succeededWithin(FAMILIAR_FOR, new Guesser(from, name), now));
-        } finally {
-            lock.unlock();
-        }
+    public synchronized boolean admits(InetAddress address, String user) {
+        long now = nanoTime.getAsLong();
+        String name = canonical(user);
+        ConnectionLimits.Key from = ConnectionLimits.Key.of(address);
+        return guessers.failures(new Guesser(from, name), now) < limits.perUserAtAddressMax()
+                && addresses.failures(from, now) < limits.usersPerAddressMax()
+                && (name.isEmpty()
+                        || users.failures(name, now) < limits.perUserMax()
+                        || succeededWithin(FAMILIAR_FOR, new Guesser(from, name), now));
     }
 
     private boolean succeededWithin(Duration time, Guesser who, long now) {
@@ -108,8 +101,7 @@ public final class LoginThrottle {
     /// @return whether other processes are to be told: now and then again, for those that were started since
     public boolean succeeded(InetAddress address, String user) {
         Guesser who = new Guesser(ConnectionLimits.Key.of(address), canonical(user));
-        lock.lock();
-        try {
+        synchronized (this) {
             long now = nanoTime.getAsLong();
             if (succeededWithin(RETOLD_AFTER, who, now)) {
                 return false;
@@ -119,8 +111,6 @@ public final class LoginThrottle {
                 familiar.pollFirstEntry();
             }
             return true;
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -141,19 +131,14 @@ public final class LoginThrottle {
     /// Counts a failure that another process has told of.
     ///
     /// @return how long a client would have to wait before it is told
-    public Duration learned(InetAddress address, String user) {
-        lock.lock();
-        try {
-            long now = nanoTime.getAsLong();
-            String name = canonical(user);
-            ConnectionLimits.Key from = ConnectionLimits.Key.of(address);
-            int here = guessers.fail(new Guesser(from, name), now);
-            int byAddress = here == 1 ? addresses.fail(from, now) : addresses.failures(from, now);
-            int byUser = name.isEmpty() ? 0 : users.fail(name, now);
-            return delay(Math.max(here, Math.max(byAddress, byUser)));
-        } finally {
-            lock.unlock();
-        }
+    public synchronized Duration learned(InetAddress address, String user) {
+        long now = nanoTime.getAsLong();
+        String name = canonical(user);
+        ConnectionLimits.Key from = ConnectionLimits.Key.of(address);
+        int here = guessers.fail(new Guesser(from, name), now);
+        int byAddress = here == 1 ? addresses.fail(from, now) : addresses.failures(from, now);
+        int byUser = name.isEmpty() ? 0 : users.fail(name, now);
+        return delay(Math.max(here, Math.max(byAddress, byUser)));
     }
 
     private Duration delay(int failures) {
