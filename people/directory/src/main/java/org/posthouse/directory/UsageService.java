@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.posthouse.calls.Calls;
 import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage;
@@ -18,7 +17,6 @@ import org.posthouse.feature.LocalNode;
 import org.posthouse.feature.OwnerCalls;
 import org.posthouse.jobs.Tick;
 import org.posthouse.link.LinkServices;
-import org.posthouse.link.call.CallContext;
 import org.posthouse.link.call.CallRefusedException;
 import org.posthouse.link.call.Codec;
 import org.posthouse.link.call.LinkCall;
@@ -110,18 +108,7 @@ public final class UsageService implements Feature {
 
     @Override
     public List<Offer> calls() {
-        LinkCall.Handler<Query, Map<String, Figures>> atOwner =
-                OwnerCalls.answer(node, CALL, this::read).handler();
-        return List.of(
-                CALL.answeredBy((caller, query) -> atOwner.answer(withOperatorNames(caller), query)),
-                LOGINS.takenBy((_, lines) -> logins.learn(lines)));
-    }
-
-    /// A node of an earlier release that serves the API sends the operators' name without saying so.
-    private static CallContext withOperatorNames(CallContext caller) {
-        Map<String, String> fields = new HashMap<>(caller.fields());
-        fields.put(Calls.OPERATOR_NAMES, "true");
-        return new CallContext(caller.peer(), caller.link(), fields);
+        return List.of(OwnerCalls.answerByOperatorName(node, CALL, this::read), LOGINS.takenBy((_, lines) -> logins.learn(lines)));
     }
 
     @Override

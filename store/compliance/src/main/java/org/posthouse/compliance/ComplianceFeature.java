@@ -1,20 +1,17 @@
 package org.posthouse.compliance;
 
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import org.posthouse.calls.Calls;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.feature.Feature;
 import org.posthouse.feature.LocalNode;
 import org.posthouse.feature.OwnerCalls;
 import org.posthouse.fulltext.FullText;
 import org.posthouse.jobs.Tick;
-import org.posthouse.link.call.CallContext;
 import org.posthouse.link.call.Offer;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
@@ -44,14 +41,7 @@ public final class ComplianceFeature implements Feature {
 
     @Override
     public List<Offer> calls() {
-        var atOwner = OwnerCalls.answer(
-                node, ComplianceCall.CALL, (owned, call) -> call.request().run(jobs(owned.server(), owned.store())));
-        // Every caller uses operators' names, but the console of an earlier release does not say so.
-        return List.of(ComplianceCall.CALL.answeredBy((context, call) -> {
-            Map<String, String> fields = new HashMap<>(context.fields());
-            fields.put(Calls.OPERATOR_NAMES, "true");
-            return atOwner.handler().answer(new CallContext(context.peer(), context.link(), fields), call);
-        }));
+        return List.of(OwnerCalls.answerByOperatorName(node, ComplianceCall.CALL, (owned, call) -> call.request().run(jobs(owned.server(), owned.store()))));
     }
 
     @Override

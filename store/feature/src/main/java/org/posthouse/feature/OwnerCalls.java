@@ -16,8 +16,7 @@ import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 
 /// The owner's end of a call to a user or a virtual server. It finds the store, and lets an answer or a refusal out
-/// only
-/// once the store has confirmed that this node was its owner throughout.
+/// only once the store has confirmed that this node was its owner throughout.
 public final class OwnerCalls {
     private static final Duration IMAGE_WITHIN = Duration.ofSeconds(10);
 
@@ -36,10 +35,21 @@ public final class OwnerCalls {
     }
 
     public static <Q, A> CallOffer<Q, A> answer(LocalNode node, LinkCall<Q, A> call, Handler<Q, A> handler) {
+        return answer(node, call, false, handler);
+    }
+
+    /// Answers a released call whose callers all name the virtual server as operators do, though some do not say so.
+    public static <Q, A> CallOffer<Q, A> answerByOperatorName(
+            LocalNode node, LinkCall<Q, A> call, Handler<Q, A> handler) {
+        return answer(node, call, true, handler);
+    }
+
+    private static <Q, A> CallOffer<Q, A> answer(
+            LocalNode node, LinkCall<Q, A> call, boolean alwaysOperatorName, Handler<Q, A> handler) {
         return call.answeredBy((context, request) -> {
             ClusterImage image = imageFor(node, context);
             String server = Calls.serverOf(call, request, image);
-            boolean operatorName =
+            boolean operatorName = alwaysOperatorName ||
                     !LinkServices.nodes(context.peer()) || context.fields().containsKey(Calls.OPERATOR_NAMES);
             String group =
                     call.target() instanceof CallTarget.Server<Q> && operatorName ? image.storageGroup(server) : server;

@@ -2,7 +2,6 @@ package org.posthouse.sharing;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +17,6 @@ import org.posthouse.folders.FolderRequest.Shown;
 import org.posthouse.folders.PublicFolder;
 import org.posthouse.link.LinkServices;
 import org.posthouse.link.Opening;
-import org.posthouse.link.call.CallContext;
 import org.posthouse.link.call.CallRefusedException;
 import org.posthouse.link.call.CallRefusedException.Reason;
 import org.posthouse.link.call.Codec;
@@ -76,15 +74,12 @@ public record FolderCalls(LocalNode node, ClusterStores stores) implements Featu
 
     @Override
     public List<Offer> calls() {
-        var atOwner = OwnerCalls.answer(node, CALL, this::carryOut).handler();
+        var atOwner = OwnerCalls.answerByOperatorName(node, CALL, this::carryOut).handler();
         return List.of(CALL.answeredBy((context, asked) -> {
             if (!(asked.request instanceof FolderRequest.Find) && !LinkServices.nodesAndFullOperators(context.peer())) {
                 throw new CallRefusedException(Reason.FORBIDDEN, "a restricted operator may not change public folders");
             }
-            // A node of an earlier release uses the operators' names without saying so.
-            Map<String, String> fields = new HashMap<>(context.fields());
-            fields.put(Calls.OPERATOR_NAMES, "true");
-            return atOwner.answer(new CallContext(context.peer(), context.link(), fields), asked);
+            return atOwner.answer(context, asked);
         }));
     }
 
