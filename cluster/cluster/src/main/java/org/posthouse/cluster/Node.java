@@ -1,5 +1,6 @@
 package org.posthouse.cluster;
 
+import java.util.function.Consumer;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,7 +74,11 @@ public record Node(
     }
 
     Node in(NodeState newState, long at, String why) {
-        return with(newState, at, why, duty, types, remains);
+        return copy(next -> {
+            next.state = newState;
+            next.since = at;
+            next.reason = why;
+        });
     }
 
     /// Whether it takes part and is to go on doing so.
@@ -97,106 +102,40 @@ public record Node(
     }
 
     public Node on(NodeDuty changed) {
-        return with(state, since, reason, changed, types, remains);
+        return copy(next -> next.duty = changed);
     }
 
     Node having(List<ResourceTypeFacts> told) {
-        return with(state, since, reason, duty, told, remains);
+        return copy(next -> next.types = told);
     }
 
     public Node incarnations(int own, int newest, int cluster) {
-        return new Node(
-                name,
-                own,
-                newest,
-                cluster,
-                host,
-                replicationPort,
-                linkPort,
-                hardware,
-                state,
-                since,
-                reason,
-                duty,
-                types,
-                remains,
-                witness,
-                disk,
-                tries,
-                site,
-                farCopy);
+        return copy(next -> {
+            next.incarnation = own;
+            next.newestIncarnation = newest;
+            next.clusterIncarnation = cluster;
+        });
     }
 
     /// With what is known of its disk and of the tries to make a replica there.
     public Node disk(Optional<DiskTrouble> trouble, Optional<Tries> failed) {
-        return new Node(
-                name,
-                incarnation,
-                newestIncarnation,
-                clusterIncarnation,
-                host,
-                replicationPort,
-                linkPort,
-                hardware,
-                state,
-                since,
-                reason,
-                duty,
-                types,
-                remains,
-                witness,
-                trouble,
-                failed,
-                site,
-                farCopy);
+        return copy(next -> {
+            next.disk = trouble;
+            next.tries = failed;
+        });
     }
 
     /// In another site.
     public Node inSite(String newSite, boolean far) {
-        return new Node(
-                name,
-                incarnation,
-                newestIncarnation,
-                clusterIncarnation,
-                host,
-                replicationPort,
-                linkPort,
-                hardware,
-                state,
-                since,
-                reason,
-                duty,
-                types,
-                remains,
-                witness,
-                disk,
-                tries,
-                newSite,
-                far);
+        return copy(next -> {
+            next.site = newSite;
+            next.farCopy = far;
+        });
     }
 
     /// At another address.
     public Node at(String newHost) {
-        return new Node(
-                name,
-                incarnation,
-                newestIncarnation,
-                clusterIncarnation,
-                newHost,
-                replicationPort,
-                linkPort,
-                hardware,
-                state,
-                since,
-                reason,
-                duty,
-                types,
-                remains,
-                witness,
-                disk,
-                tries,
-                site,
-                farCopy);
+        return copy(next -> next.host = newHost);
     }
 
     /// With what is left of a virtual server that was deleted.
@@ -212,35 +151,49 @@ public record Node(
     }
 
     Node remaining(List<Remains> left) {
-        return with(state, since, reason, duty, types, left);
+        return copy(next -> next.remains = left);
     }
 
-    private Node with(
-            NodeState newState,
-            long at,
-            String why,
-            NodeDuty newDuty,
-            List<ResourceTypeFacts> told,
-            List<Remains> left) {
+    private Node copy(Consumer<Next> changes) {
+        Next next = new Next();
+        changes.accept(next);
         return new Node(
                 name,
-                incarnation,
-                newestIncarnation,
-                clusterIncarnation,
-                host,
+                next.incarnation,
+                next.newestIncarnation,
+                next.clusterIncarnation,
+                next.host,
                 replicationPort,
                 linkPort,
                 hardware,
-                newState,
-                at,
-                why,
-                newDuty,
-                told,
-                left,
+                next.state,
+                next.since,
+                next.reason,
+                next.duty,
+                next.types,
+                next.remains,
                 witness,
-                disk,
-                tries,
-                site,
-                farCopy);
+                next.disk,
+                next.tries,
+                next.site,
+                next.farCopy);
+    }
+
+    /// The components that a copy may change.
+    private final class Next {
+        int incarnation = Node.this.incarnation;
+        int newestIncarnation = Node.this.newestIncarnation;
+        int clusterIncarnation = Node.this.clusterIncarnation;
+        String host = Node.this.host;
+        NodeState state = Node.this.state;
+        long since = Node.this.since;
+        String reason = Node.this.reason;
+        NodeDuty duty = Node.this.duty;
+        List<ResourceTypeFacts> types = Node.this.types;
+        List<Remains> remains = Node.this.remains;
+        Optional<DiskTrouble> disk = Node.this.disk;
+        Optional<Tries> tries = Node.this.tries;
+        String site = Node.this.site;
+        boolean farCopy = Node.this.farCopy;
     }
 }

@@ -1,5 +1,6 @@
 package org.posthouse.cluster.directory;
 
+import java.util.function.Consumer;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
 import java.util.Comparator;
@@ -242,35 +243,11 @@ public record DirectoryImage(
         }
 
         public User quota(long bytes) {
-            return new User(
-                    address,
-                    passwordHash,
-                    virtualServer,
-                    enabled,
-                    bytes,
-                    storeName,
-                    signedOut,
-                    ldap,
-                    receiveOnly,
-                    displayName,
-                    formerly,
-                    team);
+            return copy(next -> next.quotaBytes = bytes);
         }
 
         public User on(String server) {
-            return new User(
-                    address,
-                    passwordHash,
-                    server,
-                    enabled,
-                    quotaBytes,
-                    storeName,
-                    signedOut,
-                    ldap,
-                    receiveOnly,
-                    displayName,
-                    formerly,
-                    team);
+            return copy(next -> next.virtualServer = server);
         }
 
         public User withDisplayName(String name) {
@@ -278,19 +255,10 @@ public record DirectoryImage(
         }
 
         User with(String name, List<String> former) {
-            return new User(
-                    address,
-                    passwordHash,
-                    virtualServer,
-                    enabled,
-                    quotaBytes,
-                    storeName,
-                    signedOut,
-                    ldap,
-                    receiveOnly,
-                    name,
-                    former,
-                    team);
+            return copy(next -> {
+                next.displayName = name;
+                next.formerly = former;
+            });
         }
 
         /// The address before any `user rename`, from which the default SCRAM salt derives.
@@ -300,52 +268,62 @@ public record DirectoryImage(
 
         /// With another address; the mail stays where it is.
         public User at(String other) {
-            return new User(
-                    other,
-                    passwordHash,
-                    virtualServer,
-                    enabled,
-                    quotaBytes,
-                    storedAs(),
-                    signedOut,
-                    ldap,
-                    receiveOnly,
-                    displayName,
-                    formerly,
-                    team);
+            return copy(next -> {
+                next.address = other;
+                next.storeName = storedAs();
+            });
         }
 
         /// As a team mailbox that takes mail, or as a user again.
         public User withTeam(boolean now) {
-            return new User(
-                    address,
-                    passwordHash,
-                    virtualServer,
-                    enabled,
-                    quotaBytes,
-                    storeName,
-                    signedOut,
-                    ldap,
-                    receiveOnly || now,
-                    displayName,
-                    formerly,
-                    now);
+            return copy(next -> {
+                next.receiveOnly = receiveOnly || now;
+                next.team = now;
+            });
         }
 
         private User login(String hash, boolean logsIn, long out, Optional<LdapAccount> account, boolean receives) {
+            return copy(next -> {
+                next.passwordHash = hash;
+                next.enabled = logsIn;
+                next.signedOut = out;
+                next.ldap = account;
+                next.receiveOnly = receives;
+            });
+        }
+
+        private User copy(Consumer<Next> changes) {
+            Next next = new Next();
+            changes.accept(next);
             return new User(
-                    address,
-                    hash,
-                    virtualServer,
-                    logsIn,
-                    quotaBytes,
-                    storeName,
-                    out,
-                    account,
-                    receives,
-                    displayName,
-                    formerly,
-                    team);
+                    next.address,
+                    next.passwordHash,
+                    next.virtualServer,
+                    next.enabled,
+                    next.quotaBytes,
+                    next.storeName,
+                    next.signedOut,
+                    next.ldap,
+                    next.receiveOnly,
+                    next.displayName,
+                    next.formerly,
+                    next.team);
+        }
+
+        /// The components that a copy may change.
+        private final class Next {
+            String address = User.this.address;
+            String passwordHash = User.this.passwordHash;
+            String virtualServer = User.this.virtualServer;
+            boolean enabled = User.this.enabled;
+            long quotaBytes = User.this.quotaBytes;
+            String storeName = User.this.storeName;
+            long signedOut = User.this.signedOut;
+            Optional<LdapAccount> ldap = User.this.ldap;
+            boolean receiveOnly = User.this.receiveOnly;
+            String displayName = User.this.displayName;
+            List<String> formerly = User.this.formerly;
+            boolean team = User.this.team;
         }
     }
 
