@@ -20,12 +20,9 @@ import org.posthouse.wire.Pem;
 ///
 /// Keys stay, and so do the connections made with them. The old authority's key is not used. Each [#attempt] first
 /// reads what every machine has, so one that was interrupted is simply repeated.
-public final class AuthorityReplacement {
-    private final PeerIdentity own;
-    private final NextAuthority next;
-    private final Options options;
-    private final Consumer<String> tell;
-
+///
+/// @param tell is told each phase, and each certificate that is issued
+public record AuthorityReplacement(PeerIdentity own, NextAuthority next, Options options, Consumer<String> tell) {
     /// What the operator has said.
     ///
     /// @param without names or keys of those that are neither waited for nor given a certificate
@@ -60,14 +57,6 @@ public final class AuthorityReplacement {
         String line() {
             return holder + " " + address;
         }
-    }
-
-    /// @param tell is told each phase, and each certificate that is issued
-    public AuthorityReplacement(PeerIdentity own, NextAuthority next, Options options, Consumer<String> tell) {
-        this.own = own;
-        this.next = next;
-        this.options = options;
-        this.tell = tell;
     }
 
     /// Goes as far as it can. Nothing is changed while somebody is missing.

@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 
 /// Corrects the header faults for which large receivers reject a submitted message (RFC 6409 section 8). Valid fields
 /// keep their bytes and their order. All texts are octet strings.
-public final class HeaderRepair {
+///
+/// @param received replaces an unreadable date
+/// @param id with `hostName`, replaces an unusable Message-ID
+public record HeaderRepair(OffsetDateTime received, String id, String hostName) {
     private static final List<String> ADDRESS_LISTS = List.of("from", "sender", "reply-to", "to", "cc");
 
     /// The other fields that may occur only once (RFC 5322 section 3.6).
@@ -37,18 +40,6 @@ public final class HeaderRepair {
     private static final Pattern DATE = Pattern.compile("(?i)((mon|tue|wed|thu|fri|sat|sun),\\s*)?\\d\\d?\\s+"
             + "(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)\\s+\\d{4}\\s+\\d\\d:\\d\\d(:\\d\\d)?\\s+"
             + "([+-]\\d{4}|ut|gmt|[ecmp][sd]t)");
-
-    private final OffsetDateTime received;
-    private final String id;
-    private final String hostName;
-
-    /// @param received replaces an unreadable date
-    /// @param id with `hostName`, replaces an unusable Message-ID
-    public HeaderRepair(OffsetDateTime received, String id, String hostName) {
-        this.received = received;
-        this.id = id;
-        this.hostName = hostName;
-    }
 
     /// @param block a whole header, with its empty line
     public byte[] apply(byte[] block) {

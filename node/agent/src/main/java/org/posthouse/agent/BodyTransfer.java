@@ -19,17 +19,10 @@ import org.posthouse.mailstore.StorageGroup;
 
 /// Bodies of messages between replicas, for the repair of damaged ones: streams of kind `body` ([PeerFiles]), with the
 /// fields `group` and `body`.
-final class BodyTransfer implements LinkService, BodyRepairs.Source {
+///
+/// @param groups the replica of a virtual server in this process, by its name
+record BodyTransfer(Links links, Function<String, Optional<StorageGroup>> groups) implements LinkService, BodyRepairs.Source {
     static final String KIND = "body";
-
-    private final Links links;
-    private final Function<String, Optional<StorageGroup>> groups;
-
-    /// @param groups the replica of a virtual server in this process, by its name
-    BodyTransfer(Links links, Function<String, Optional<StorageGroup>> groups) {
-        this.links = links;
-        this.groups = groups;
-    }
 
     @Override
     public void stream(Link from, LinkStream stream) throws IOException {

@@ -21,30 +21,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Carries out a [DutyEffect] on this node's disk, Raft groups and links. Decides nothing.
-final class DutyWorker {
-    private static final Logger LOG = LoggerFactory.getLogger(DutyWorker.class);
-    private static final Duration CHANGE_MAX = Duration.ofSeconds(60);
-    private static final Duration SUBMIT_MAX = Duration.ofSeconds(5);
-
-    private final NodeSettings settings;
-    private final HostedServers servers;
-    private final ClusterMember cluster;
-    private final Leases leases;
-    private final Consumer<String> leaving;
-
-    /// @param leaving see [NodeAgent#beforeLeaving]
-    DutyWorker(
+///
+/// @param leaving see [NodeAgent#beforeLeaving]
+record DutyWorker(
             NodeSettings settings,
             HostedServers servers,
             ClusterMember cluster,
             Leases leases,
             Consumer<String> leaving) {
-        this.settings = settings;
-        this.servers = servers;
-        this.cluster = cluster;
-        this.leases = leases;
-        this.leaving = leaving;
-    }
+    private static final Logger LOG = LoggerFactory.getLogger(DutyWorker.class);
+    private static final Duration CHANGE_MAX = Duration.ofSeconds(60);
+    private static final Duration SUBMIT_MAX = Duration.ofSeconds(5);
 
     /// Blocks until the effect has ended; but an `Open` only until it is proposed, so that a node that is being
     /// stopped does not wait for a majority.

@@ -8,7 +8,6 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.node.ReplicaView;
 import org.posthouse.cluster.recovery.MailCopy;
 import org.posthouse.cluster.recovery.MailCopy.Scope;
-import org.posthouse.link.call.CallContext;
 import org.posthouse.mailstore.MoveScope;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.StoreSource;
@@ -16,16 +15,8 @@ import org.posthouse.mailstore.move.MailCopyCall;
 import org.posthouse.mailstore.move.StoredCopy;
 
 /// Answers [MailCopyCall] from the replicas on this node.
-final class MailCopies {
-    private final HostedServers servers;
-    private final Supplier<ClusterImage> image;
-
-    MailCopies(HostedServers servers, Supplier<ClusterImage> image) {
-        this.servers = servers;
-        this.image = image;
-    }
-
-    MailCopyCall.Answer answer(CallContext context, MailCopyCall.Question question) throws IOException {
+record MailCopies(HostedServers servers, Supplier<ClusterImage> image) {
+    MailCopyCall.Answer answer(MailCopyCall.Question question) throws IOException {
         String group = question.group();
         Optional<StoreSource> store = question.ofLeader()
                 ? led(group)

@@ -59,7 +59,7 @@ final class RecoveredMail {
         this.cluster = cluster;
         this.links = links;
         this.copies = new MailCopies(servers, cluster::image);
-        MailCopyCall.CALL.answeredBy(copies::answer).register(services);
+        MailCopyCall.CALL.answeredBy((_, question) -> copies.answer(question)).register(services);
     }
 
     /// Returns at once.

@@ -28,7 +28,9 @@ import org.posthouse.replication.snapshot.StateTransfer;
 
 /// Snapshots between nodes, as streams of kind `snapshot` ([PeerFiles]): without a field `file` the manifest, with it
 /// that file of the snapshot `index` from `offset` on. A call of kind `backlog` asks how much log follows `index`.
-final class SnapshotTransfer implements LinkService, SnapshotSource {
+///
+/// @param host asked for when a peer wants something
+record SnapshotTransfer(Links links, Supplier<RatisHost> host, CopyTransfer copies) implements LinkService, SnapshotSource {
     static final String KIND = "snapshot";
     private static final int MANIFEST_BYTES_MAX = 256 << 20;
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
@@ -50,19 +52,8 @@ final class SnapshotTransfer implements LinkService, SnapshotSource {
                     Json.codec(Long.class))
             .within(CALL_TIMEOUT);
 
-    private final Links links;
-    private final CopyTransfer copies;
-    private final Supplier<RatisHost> host;
-
     /// @param hold whether the log after `index` is to be kept for the caller
     record Backlog(GroupName group, long index, boolean hold) {}
-
-    /// @param host asked for when a peer wants something
-    SnapshotTransfer(Links links, Supplier<RatisHost> host, CopyTransfer copies) {
-        this.links = links;
-        this.copies = copies;
-        this.host = host;
-    }
 
     @Override
     public void stream(Link from, LinkStream stream) throws IOException {

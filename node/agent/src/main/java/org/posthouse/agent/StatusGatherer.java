@@ -43,7 +43,16 @@ import org.slf4j.LoggerFactory;
 
 /// Gathers a [StatusReport]: the image and heartbeats (front ends' too) from here, process ids and digests from each
 /// node itself.
-final class StatusGatherer {
+record StatusGatherer(
+            String self,
+            ClusterMember cluster,
+            HostedServers servers,
+            Heartbeats heartbeats,
+            Links links,
+            FrontEndTable frontEnds,
+            OwnershipAuthority authority,
+            FarCopyLag farCopies,
+            Rollbacks rollbacks) {
     static final String LOCAL_FIELD = "local";
     static final String CERTIFICATE_FIELD = "certificate";
 
@@ -55,16 +64,6 @@ final class StatusGatherer {
     private static final int EVENTS_SHOWN = 50;
     private static final List<String> STATES =
             Stream.of(GroupState.values()).map(state -> " is " + state.text()).toList();
-
-    private final String self;
-    private final ClusterMember cluster;
-    private final HostedServers servers;
-    private final Heartbeats heartbeats;
-    private final Links links;
-    private final FrontEndTable frontEnds;
-    private final OwnershipAuthority authority;
-    private final FarCopyLag farCopies;
-    private final Rollbacks rollbacks;
 
     /// What a node says of itself.
     ///
@@ -98,27 +97,6 @@ final class StatusGatherer {
             });
             return named;
         }
-    }
-
-    StatusGatherer(
-            String self,
-            ClusterMember cluster,
-            HostedServers servers,
-            Heartbeats heartbeats,
-            Links links,
-            FrontEndTable frontEnds,
-            OwnershipAuthority authority,
-            FarCopyLag farCopies,
-            Rollbacks rollbacks) {
-        this.rollbacks = rollbacks;
-        this.self = self;
-        this.cluster = cluster;
-        this.servers = servers;
-        this.heartbeats = heartbeats;
-        this.links = links;
-        this.frontEnds = frontEnds;
-        this.authority = authority;
-        this.farCopies = farCopies;
     }
 
     /// This node's own part.

@@ -18,7 +18,10 @@ import org.posthouse.wire.AtomicFiles;
 ///
 /// Needs bash. Where `setpriv` (util-linux) is missing, a program whose *guard* is killed lives on until this
 /// node next starts: then it is found by its process id and start time (`/proc`), and killed.
-public final class GenericService implements ResourceType<ServiceContext> {
+///
+/// @param logs folder for what programs print
+/// @param runs folder in which is noted which of them run; the guard lies there too
+public record GenericService(Path logs, Path runs) implements ResourceType<ServiceContext> {
     static final String START = "start-command";
     static final String STOP = "stop-command";
     static final String STOP_TIMEOUT = "stop-timeout";
@@ -53,16 +56,6 @@ public final class GenericService implements ResourceType<ServiceContext> {
                             "variables for it, as in A=one;B=two",
                             "",
                             "(" + NAME + "=[^;]*(;" + NAME + "=[^;]*)*)?")));
-
-    private final Path logs;
-    private final Path runs;
-
-    /// @param logs folder for what programs print
-    /// @param runs folder in which is noted which of them run; the guard lies there too
-    public GenericService(Path logs, Path runs) {
-        this.logs = logs;
-        this.runs = runs;
-    }
 
     @Override
     public ResourceTypeFacts facts() {

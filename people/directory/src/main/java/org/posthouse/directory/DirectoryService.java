@@ -22,7 +22,7 @@ import org.posthouse.login.Secret;
 
 /// Answers what front ends ask of the directory; [DirectoryClient] is the other side. An answer that cannot be given
 /// now reaches the caller as a [org.posthouse.link.RemoteException].
-public final class DirectoryService implements Feature {
+public record DirectoryService(Directory directory, LoginGuard guard) implements Feature {
     static final String GRANTED = "granted";
 
     private static final String CLIENT = "client";
@@ -59,9 +59,6 @@ public final class DirectoryService implements Feature {
                     head -> new Login(head.field("user"), Long.parseLong(head.field("generation")))),
             YES_NO);
 
-    private final Directory directory;
-    private final LoginGuard guard;
-
     /// @param delegate if present, the answer tells instead whether this user may send from the address; a node of an
     ///     earlier release ignores it, and so grants nothing
     record Lookup(String address, Optional<String> delegate) {
@@ -79,12 +76,6 @@ public final class DirectoryService implements Feature {
     record Posting(String list, String sender, String account) {}
 
     record Login(String user, long generation) {}
-
-    /// Serves from this node's directory.
-    public DirectoryService(Directory directory, LoginGuard guard) {
-        this.guard = guard;
-        this.directory = directory;
-    }
 
     private static <Q, A> LinkCall<Q, A> declare(String name, RequestCodec<Q> request, Codec<A> result) {
         return LinkCall.of(name, request, result).from(LinkServices::nodesAndFrontEnds);

@@ -10,15 +10,9 @@ import org.posthouse.jobs.BackgroundJob;
 import org.posthouse.mailstore.Retention;
 
 /// Forgets deleted events, tasks and contacts by the settings of deleted mail. It visits only users who have some.
-final class DeletedItemSweep implements BackgroundJob {
+record DeletedItemSweep(OwnedServer server) implements BackgroundJob {
     private static final Duration PAUSE = Duration.ofMinutes(1);
     private static final int BATCHES_MAX = 100;
-
-    private final OwnedServer server;
-
-    DeletedItemSweep(OwnedServer server) {
-        this.server = server;
-    }
 
     @Override
     public Duration run() {

@@ -23,7 +23,9 @@ import org.posthouse.link.call.RequestCodec;
 /// What a node keeps that a fault can be explained from, for operators: the end of its logs, and the inputs of its
 /// time as coordinator. Secrets are taken out here, before anything leaves the node. Only these files can be asked for;
 /// what outside programs have printed is none of them.
-public final class Evidence {
+///
+/// @param folder of the node
+public record Evidence(Path folder, String node) {
     private static final String FILE_FIELD = "file";
     private static final String OFFSET_FIELD = "offset";
     static final String INPUTS = "inputs/";
@@ -47,9 +49,6 @@ public final class Evidence {
                     Compressed.codec(Json.codec(Part.class)))
             .within(PART_MAX);
 
-    private final Path folder;
-    private final String node;
-
     /// A file that can be had.
     ///
     /// @param from where what is given of it begins: of a long log only the end is
@@ -61,12 +60,6 @@ public final class Evidence {
     record Part(long next, byte[] content) {}
 
     record Wanted(String file, long offset) {}
-
-    /// @param folder of the node
-    public Evidence(Path folder, String node) {
-        this.folder = folder;
-        this.node = node;
-    }
 
     public Offer offer() {
         return LIST.answeredBy((_, _) -> items().toArray(Item[]::new))

@@ -27,21 +27,16 @@ import org.posthouse.support.OperatingSystem;
 import org.posthouse.wire.TlsIdentity;
 
 /// What Linux tells of a machine in `/proc` and `/sys`. What it does not tell is left empty.
-public final class MachineReading {
+///
+/// @param root is `/` except in tests
+public record MachineReading(Path root) {
     private static final List<Integer> DIRECTORY_PORTS = List.of(389, 636, 3268);
     private static final String LISTENS = "0A"; // proc(5), tcp_states.h
-
-    /// `/`, but for tests.
-    private final Path root;
 
     /// Where a folder lies.
     ///
     /// @param device `MAJOR:MINOR`
     public record Mount(String device, String point, String type, List<String> options) {}
-
-    public MachineReading(Path root) {
-        this.root = root;
-    }
 
     private Optional<String> read(String file) {
         try {
