@@ -1,10 +1,10 @@
 package org.posthouse.cluster;
 
-import java.util.function.Consumer;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// A member of the cluster.
 ///

@@ -1,7 +1,6 @@
 package org.posthouse.cluster;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -44,18 +43,13 @@ public record SharedStorage(String folder, Fencing fencing) {
             "zfs");
 
     /// What ends the access of a node that is lost.
-    public enum Fencing {
+    public enum Fencing implements OperatorWord {
         /// Nothing but what this program does by itself.
         NONE,
         /// The storage refuses it: SCSI-3 persistent reservations, Ceph's blocklist, an export taken away.
         STORAGE,
         /// The node is turned off (STONITH), or there is only one machine.
-        NODE;
-
-        /// As properties and commands have it.
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        NODE
     }
 
     /// How far the project stands behind such a virtual server.

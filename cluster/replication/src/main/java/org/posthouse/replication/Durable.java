@@ -1,6 +1,7 @@
 package org.posthouse.replication;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -65,6 +66,8 @@ public final class Durable {
             paths = found.sorted(Comparator.reverseOrder()).toList();
         } catch (NoSuchFileException gone) {
             return;
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
         for (Path path : paths) {
             Files.deleteIfExists(path);

@@ -61,10 +61,6 @@ public final class LogInspector {
         Damaged(String message) {
             super(message);
         }
-
-        Damaged(String message, Throwable cause) {
-            super(message, cause);
-        }
     }
 
     /// What is on disk.

@@ -99,6 +99,10 @@ abstract class DirectoryFixture extends TransportFixture {
                         "",
                         "",
                         List.of(),
+                        List.of(),
+                        false,
+                        Optional.empty(),
+                        List.of(),
                         List.of()),
                 false));
     }

@@ -21,7 +21,8 @@ import org.posthouse.mailstore.StorageGroup;
 /// fields `group` and `body`.
 ///
 /// @param groups the replica of a virtual server in this process, by its name
-record BodyTransfer(Links links, Function<String, Optional<StorageGroup>> groups) implements LinkService, BodyRepairs.Source {
+record BodyTransfer(Links links, Function<String, Optional<StorageGroup>> groups)
+        implements LinkService, BodyRepairs.Source {
     static final String KIND = "body";
 
     @Override

@@ -24,11 +24,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param leaving see [NodeAgent#beforeLeaving]
 record DutyWorker(
-            NodeSettings settings,
-            HostedServers servers,
-            ClusterMember cluster,
-            Leases leases,
-            Consumer<String> leaving) {
+        NodeSettings settings, HostedServers servers, ClusterMember cluster, Leases leases, Consumer<String> leaving) {
     private static final Logger LOG = LoggerFactory.getLogger(DutyWorker.class);
     private static final Duration CHANGE_MAX = Duration.ofSeconds(60);
     private static final Duration SUBMIT_MAX = Duration.ofSeconds(5);

@@ -30,7 +30,8 @@ import org.posthouse.replication.snapshot.StateTransfer;
 /// that file of the snapshot `index` from `offset` on. A call of kind `backlog` asks how much log follows `index`.
 ///
 /// @param host asked for when a peer wants something
-record SnapshotTransfer(Links links, Supplier<RatisHost> host, CopyTransfer copies) implements LinkService, SnapshotSource {
+record SnapshotTransfer(Links links, Supplier<RatisHost> host, CopyTransfer copies)
+        implements LinkService, SnapshotSource {
     static final String KIND = "snapshot";
     private static final int MANIFEST_BYTES_MAX = 256 << 20;
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);

@@ -44,15 +44,15 @@ import org.slf4j.LoggerFactory;
 /// Gathers a [StatusReport]: the image and heartbeats (front ends' too) from here, process ids and digests from each
 /// node itself.
 record StatusGatherer(
-            String self,
-            ClusterMember cluster,
-            HostedServers servers,
-            Heartbeats heartbeats,
-            Links links,
-            FrontEndTable frontEnds,
-            OwnershipAuthority authority,
-            FarCopyLag farCopies,
-            Rollbacks rollbacks) {
+        String self,
+        ClusterMember cluster,
+        HostedServers servers,
+        Heartbeats heartbeats,
+        Links links,
+        FrontEndTable frontEnds,
+        OwnershipAuthority authority,
+        FarCopyLag farCopies,
+        Rollbacks rollbacks) {
     static final String LOCAL_FIELD = "local";
     static final String CERTIFICATE_FIELD = "certificate";
 

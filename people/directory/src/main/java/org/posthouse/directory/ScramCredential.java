@@ -16,6 +16,7 @@ import org.bouncycastle.crypto.generators.PKCS5S2ParametersGenerator;
 import org.bouncycastle.crypto.params.KeyParameter;
 import org.posthouse.login.ScramSalt;
 import org.posthouse.login.Secret;
+import org.posthouse.mail.Hashing;
 import org.posthouse.wire.CipherSpeed;
 
 /// What a server keeps of a password for SCRAM-SHA-256 (RFC 5802 section 3), in the form of RFC 5803:
@@ -131,11 +132,7 @@ public record ScramCredential(ScramSalt salt, String storedKey, String serverKey
     }
 
     static byte[] sha256(byte[] octets) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(octets);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
+        return Hashing.sha256().digest(octets);
     }
 
     static byte[] hmac(byte[] key, String text) {

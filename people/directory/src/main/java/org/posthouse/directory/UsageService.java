@@ -108,7 +108,9 @@ public final class UsageService implements Feature {
 
     @Override
     public List<Offer> calls() {
-        return List.of(OwnerCalls.answerByOperatorName(node, CALL, this::read), LOGINS.takenBy((_, lines) -> logins.learn(lines)));
+        return List.of(
+                OwnerCalls.answerByOperatorName(node, CALL, this::read),
+                LOGINS.takenBy((_, lines) -> logins.learn(lines)));
     }
 
     @Override

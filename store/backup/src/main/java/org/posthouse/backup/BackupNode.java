@@ -13,7 +13,6 @@ import org.posthouse.feature.LocalNode;
 import org.posthouse.feature.secrets.Keyring;
 import org.posthouse.feature.secrets.Secrets;
 import org.posthouse.jobs.Background;
-import org.posthouse.mailstore.StoreRuntime;
 import org.posthouse.mailstore.UserMail;
 
 /// The node on which a job runs, with the mail and the keys that the job saves or restores.
@@ -36,10 +35,6 @@ record BackupNode(
 
     Background background() {
         return local.background();
-    }
-
-    StoreRuntime runtime() {
-        return new StoreRuntime(local.background(), local.clock(), local.random());
     }
 
     /// Returns a random word that tells one job from all others.

@@ -90,7 +90,7 @@ final class Job implements Closeable {
                 BackupKey.parse(key),
                 Files.createDirectories(
                         work, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"))),
-                host.runtime());
+                host.local().runtime());
     }
 
     private Repository existing() throws IOException {

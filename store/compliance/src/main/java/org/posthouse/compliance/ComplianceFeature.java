@@ -41,7 +41,8 @@ public final class ComplianceFeature implements Feature {
 
     @Override
     public List<Offer> calls() {
-        return List.of(OwnerCalls.answerByOperatorName(node, ComplianceCall.CALL, (owned, call) -> call.request().run(jobs(owned.server(), owned.store()))));
+        return List.of(OwnerCalls.answerByOperatorName(
+                node, ComplianceCall.CALL, (owned, call) -> call.request().run(jobs(owned.server(), owned.store()))));
     }
 
     @Override

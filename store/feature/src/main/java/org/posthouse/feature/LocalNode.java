@@ -17,6 +17,7 @@ import org.posthouse.link.LinkStream;
 import org.posthouse.link.Opening;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StorageGroup;
+import org.posthouse.mailstore.StoreRuntime;
 import org.posthouse.wire.TrustedClock;
 
 /// Everything that a feature uses of the node it runs on. A feature is constructed before the node has started: until
@@ -92,4 +93,8 @@ public interface LocalNode {
     RandomGenerator random();
 
     Background background();
+
+    default StoreRuntime runtime() {
+        return new StoreRuntime(background(), clock(), random());
+    }
 }

@@ -49,8 +49,9 @@ public final class OwnerCalls {
         return call.answeredBy((context, request) -> {
             ClusterImage image = imageFor(node, context);
             String server = Calls.serverOf(call, request, image);
-            boolean operatorName = alwaysOperatorName ||
-                    !LinkServices.nodes(context.peer()) || context.fields().containsKey(Calls.OPERATOR_NAMES);
+            boolean operatorName = alwaysOperatorName
+                    || !LinkServices.nodes(context.peer())
+                    || context.fields().containsKey(Calls.OPERATOR_NAMES);
             String group =
                     call.target() instanceof CallTarget.Server<Q> && operatorName ? image.storageGroup(server) : server;
             MailStore store = node.store(group).orElseThrow(() -> Calls.notOnline(server));

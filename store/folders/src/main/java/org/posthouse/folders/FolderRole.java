@@ -1,11 +1,11 @@
 package org.posthouse.folders;
 
 import java.util.Arrays;
-import java.util.Locale;
+import org.posthouse.cluster.OperatorWord;
 import org.posthouse.mail.Rights;
 
 /// The usual sets of rights (RFC 4314) to a public folder, by name.
-public enum FolderRole {
+public enum FolderRole implements OperatorWord {
     /// Reads.
     READER("lrs"),
     /// Also adds messages.
@@ -24,11 +24,6 @@ public enum FolderRole {
     /// What it may do.
     public Rights rights() {
         return new Rights(bits);
-    }
-
-    /// As operators write it.
-    public String text() {
-        return name().toLowerCase(Locale.ROOT);
     }
 
     /// The name of the role that has just these rights, or else their letters.

@@ -87,7 +87,7 @@ public final class FullText implements AutoCloseable {
                 name,
                 folder,
                 store.bodies(),
-                store.source().group().settings().background(),
+                store.source().runtime().background(),
                 () -> false,
                 IndexSpace.of(folder),
                 gathering,

@@ -18,7 +18,6 @@ import org.posthouse.mailstore.apply.ApplyResult;
 import org.posthouse.mailstore.apply.Entry;
 import org.posthouse.mailstore.apply.Transaction;
 import org.posthouse.mailstore.apply.Work;
-import org.posthouse.mailstore.copy.FileSums;
 import org.posthouse.mailstore.copy.LinkedSnapshot;
 import org.posthouse.mailstore.copy.StoreCheckpoint;
 import org.posthouse.mailstore.copy.WorkingCopy;
@@ -39,6 +38,7 @@ import org.posthouse.mailstore.segments.WriteBehind;
 import org.posthouse.mailstore.views.KnownMailboxes;
 import org.posthouse.mailstore.views.Views;
 import org.posthouse.mailstore.views.Watchers;
+import org.posthouse.replication.Durable;
 import org.posthouse.replication.Position;
 import org.posthouse.replication.ReplicatedState;
 import org.posthouse.replication.health.DiskCheck;
@@ -105,7 +105,7 @@ public final class StorageGroup implements ReplicatedState {
         life.writeLock().lock();
         try {
             Files.createDirectories(folder);
-            FileSums.deleteAll(folder.resolve(LinkedSnapshot.FOLDER));
+            Durable.deleteTree(folder.resolve(LinkedSnapshot.FOLDER));
             String distrust;
             try {
                 distrust = openFiles();

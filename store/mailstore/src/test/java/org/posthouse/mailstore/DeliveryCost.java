@@ -16,8 +16,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.posthouse.mail.Flags;
-import org.posthouse.mailstore.copy.FileSums;
 import org.posthouse.mailstore.index.StoreMemory;
+import org.posthouse.replication.Durable;
 import org.posthouse.replication.LocalLog;
 
 /// Measures what a delivery of 10 kB costs without replication, in turns as it is and with what it takes to know a
@@ -83,7 +83,7 @@ final class DeliveryCost {
             System.out.printf("view of %d loaded in %d ms%n", size, (System.nanoTime() - start) / 1_000_000);
             group.close();
         } finally {
-            FileSums.deleteAll(folder);
+            Durable.deleteTree(folder);
         }
     }
 

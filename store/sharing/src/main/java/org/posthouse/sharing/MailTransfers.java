@@ -100,8 +100,7 @@ public record MailTransfers(LocalNode node) implements Feature {
                         : UserMail.Owner.super.execute(id, action);
             }
         };
-        StoreRuntime runtime = new StoreRuntime(node.background(), node.clock(), node.random());
-        return new UserMail(owner, user, storedAs, Calls.BULK_PATIENCE, runtime);
+        return new UserMail(owner, user, storedAs, Calls.BULK_PATIENCE, node.runtime());
     }
 
     /// Follows a user's move until a store has answered, or may have made a change. From then on the caller holds ids

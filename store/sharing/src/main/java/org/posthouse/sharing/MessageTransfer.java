@@ -46,8 +46,7 @@ public final class MessageTransfer {
     /// As [MailStore#upload], on the server of the mailbox that the message is for.
     public static MailStore.Upload upload(MailStore store, Mailbox to) {
         return ClusterStores.isRemote(to.id())
-                ? new StagingUpload(
-                        store.source().group().settings().random(), piece -> stage(store, to, List.of(piece)))
+                ? new StagingUpload(store.source().runtime().random(), piece -> stage(store, to, List.of(piece)))
                 : store.upload();
     }
 
@@ -85,7 +84,7 @@ public final class MessageTransfer {
     private NewBody copy(MailStore.Body body, boolean ahead) throws IOException {
         try (body;
                 MailStore.Upload upload =
-                        new StagingUpload(store.source().group().settings().random(), this::add)) {
+                        new StagingUpload(store.source().runtime().random(), this::add)) {
             body.stream(0, body.length()).transferTo(upload);
             return ahead ? upload.finishAhead() : upload.finish();
         }

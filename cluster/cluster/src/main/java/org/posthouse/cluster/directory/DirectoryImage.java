@@ -1,6 +1,5 @@
 package org.posthouse.cluster.directory;
 
-import java.util.function.Consumer;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
 import java.util.Comparator;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.posthouse.cluster.Certificates;
 import org.posthouse.cluster.ClusterImage;

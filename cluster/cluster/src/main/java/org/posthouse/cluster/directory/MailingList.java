@@ -1,7 +1,7 @@
 package org.posthouse.cluster.directory;
 
 import java.util.List;
-import java.util.Locale;
+import org.posthouse.cluster.OperatorWord;
 
 /// An address whose mail goes to all members, with the fields of a list.
 ///
@@ -10,7 +10,7 @@ import java.util.Locale;
 /// @param members addresses inside and outside the cluster
 public record MailingList(String address, String owner, Posting posting, List<String> senders, List<String> members) {
     /// Who may post.
-    public enum Posting {
+    public enum Posting implements OperatorWord {
         /// Whoever writes.
         ANYONE,
         /// Members, and all users of the cluster.
@@ -18,12 +18,7 @@ public record MailingList(String address, String owner, Posting posting, List<St
         /// Members.
         MEMBERS,
         /// Nobody but the owner and the senders.
-        OWNER;
-
-        /// As operators write it.
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        OWNER
     }
 
     /// Leads to the owner: the sender of all that the list sends.

@@ -2,11 +2,11 @@ package org.posthouse.cluster.flow;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.OperatorWord;
 
 /// How mail for some domains leaves, and on which terms mail from them comes in. Only a backup MX relays.
 ///
@@ -44,7 +44,7 @@ public record Connector(
     private static final Pattern USER = Pattern.compile("\\P{Cc}{0,255}");
 
     /// What it is for.
-    public enum Kind {
+    public enum Kind implements OperatorWord {
         /// Mail for the domains leaves this way. Nothing is asked of mail from them.
         SEND,
         /// Mail to and from the domains is in TLS, or it is not taken.
@@ -52,16 +52,11 @@ public record Connector(
         /// The domains are ours, and the hosts still have some of their mailboxes: they get mail for unknown addresses.
         MIGRATION,
         /// The cluster is a backup MX of the domains: it accepts their mail from anybody, and queues it for the hosts.
-        BACKUP;
-
-        /// As operators write it.
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        BACKUP
     }
 
     /// What is asked of a connection that leaves.
-    public enum Tls {
+    public enum Tls implements OperatorWord {
         /// STARTTLS if it is offered.
         OFFERED,
         /// STARTTLS, with any certificate.
@@ -69,12 +64,7 @@ public record Connector(
         /// STARTTLS, with a trusted certificate of the host's name.
         VERIFIED,
         /// TLS from the first byte (port 465), with such a certificate.
-        IMPLICIT;
-
-        /// As operators write it.
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        IMPLICIT
     }
 
     public Connector {
@@ -82,33 +72,6 @@ public record Connector(
         limits = Objects.requireNonNullElse(limits, Optional.empty());
         senders = Objects.requireNonNullElse(senders, List.of());
         recipients = Objects.requireNonNullElse(recipients, List.of());
-    }
-
-    /// Without OAuth or limits of its own.
-    public Connector(
-            String name,
-            Kind kind,
-            List<String> domains,
-            List<String> hosts,
-            Tls tls,
-            String user,
-            String password,
-            List<String> networks,
-            List<String> from) {
-        this(
-                name,
-                kind,
-                domains,
-                hosts,
-                tls,
-                user,
-                password,
-                networks,
-                from,
-                false,
-                Optional.empty(),
-                List.of(),
-                List.of());
     }
 
     /// The limits that apply.

@@ -1,7 +1,7 @@
 package org.posthouse.cluster.flow;
 
-import java.util.Locale;
 import java.util.Optional;
+import org.posthouse.cluster.OperatorWord;
 
 /// What a connector's servers accept.
 ///
@@ -18,15 +18,10 @@ public record ConnectorLimits(Signatures dkim, String emptySender, int recipient
     public static final ConnectorLimits STANDARD = new ConnectorLimits(Signatures.ALL, KEEP, 100);
 
     /// How many DKIM signatures a message may carry.
-    public enum Signatures {
+    public enum Signatures implements OperatorWord {
         ALL,
         ONE,
-        NONE;
-
-        /// As operators write it.
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        NONE
     }
 
     /// Whether this is an ASCII address that needs no quoting in a command or a header.

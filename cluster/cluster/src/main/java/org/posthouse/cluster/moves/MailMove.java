@@ -1,9 +1,9 @@
 package org.posthouse.cluster.moves;
 
-import java.util.Locale;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.posthouse.cluster.OperatorWord;
 
 /// The latest move of a user, or of a top-level public or shared folder: an entry of [MailMoves].
 ///
@@ -32,7 +32,7 @@ public record MailMove(
     /// Begins the problem of a move whose source is kept until the far copies have the target.
     public static final String AWAITS_FAR_COPY = "the source is kept until the mail has reached the far copy on ";
 
-    public enum Phase {
+    public enum Phase implements OperatorWord {
         WAITING,
         COPYING,
         /// The source may be frozen.
@@ -51,10 +51,6 @@ public record MailMove(
 
         public boolean beforeSwitch() {
             return this == WAITING || this == COPYING || this == SWITCHING;
-        }
-
-        public String text() {
-            return name().toLowerCase(Locale.ROOT);
         }
     }
 

@@ -4,7 +4,6 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -16,6 +15,7 @@ import org.apache.commons.io.file.PathUtils;
 import org.apache.commons.io.function.IOBiConsumer;
 import org.posthouse.backup.Repository;
 import org.posthouse.backup.ResultDraft;
+import org.posthouse.replication.Durable;
 import org.posthouse.wire.AtomicFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,20 +39,14 @@ public record FolderStorage(Path root) implements Storage {
             Files.deleteIfExists(part);
             throw new IOException(root + " cannot be written: " + ResultDraft.reason(e), e);
         }
-        sync(target.getParent());
+        Durable.syncFolder(target.getParent());
     }
 
     private synchronized void makeFolder(Path folder) throws IOException {
         if (!folder.equals(root) && !Files.isDirectory(folder)) {
             makeFolder(folder.getParent());
             Files.createDirectory(folder);
-            sync(folder.getParent());
-        }
-    }
-
-    private static void sync(Path folder) throws IOException {
-        try (FileChannel channel = FileChannel.open(folder)) {
-            channel.force(true);
+            Durable.syncFolder(folder.getParent());
         }
     }
 

@@ -52,10 +52,6 @@ public final class ContactFields {
         return parsed;
     }
 
-    public boolean isEmpty() {
-        return values.isEmpty();
-    }
-
     /// Its UID is made of all but the dates, which a second import may read better.
     public VComponent card() {
         VComponent card = new VComponent("VCARD");

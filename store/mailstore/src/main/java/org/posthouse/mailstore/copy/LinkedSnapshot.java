@@ -49,6 +49,7 @@ import org.posthouse.mailstore.index.ReadMarks;
 import org.posthouse.mailstore.index.Rows;
 import org.posthouse.mailstore.index.StoreMemory;
 import org.posthouse.mailstore.segments.StoredBody;
+import org.posthouse.replication.Durable;
 
 /// A checkpoint of a replica, opened as a storage group of its own. The replica goes on, and may even be closed.
 public final class LinkedSnapshot implements StoreSnapshot {
@@ -285,6 +286,6 @@ public final class LinkedSnapshot implements StoreSnapshot {
     public void close() throws IOException {
         group.close();
         memory.close();
-        FileSums.deleteAll(group.folder());
+        Durable.deleteTree(group.folder());
     }
 }

@@ -9,6 +9,7 @@ import java.util.HexFormat;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.replication.Durable;
 
 /// Saves what a refill replaces in a replica that differed from the others: each message as `BODY.eml`, and the index
 /// rows in `rows.txt`, as key and value in hexadecimal ([Keys]).
@@ -42,7 +43,7 @@ final class SetAside {
                 file.write(rows.toString().getBytes(StandardCharsets.US_ASCII));
                 file.getFD().sync();
             }
-            FileSums.syncFolder(folder);
+            Durable.syncFolder(folder);
             rows.setLength(0);
         }
     }

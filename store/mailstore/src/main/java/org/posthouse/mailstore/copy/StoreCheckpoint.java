@@ -77,11 +77,11 @@ public final class StoreCheckpoint implements ReplicatedState.PendingCheckpoint 
 
     /// Deletes a replica's index and segments.
     public static void clear(Path replica) throws IOException {
-        FileSums.deleteAll(replica.resolve("index"));
+        Durable.deleteTree(replica.resolve("index"));
         for (String left : FormerLayout.LEFT) {
-            FileSums.deleteAll(replica.resolve(left));
+            Durable.deleteTree(replica.resolve(left));
         }
-        FileSums.deleteAll(replica.resolve("segments"));
+        Durable.deleteTree(replica.resolve("segments"));
     }
 
     /// Replaces a replica's files with those of a checkpoint.
@@ -102,7 +102,7 @@ public final class StoreCheckpoint implements ReplicatedState.PendingCheckpoint 
                     }
                 }
             }
-            FileSums.syncFolder(to);
+            Durable.syncFolder(to);
         }
     }
 }

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.posthouse.mailstore.Gate;
 import org.posthouse.mailstore.StorageGroup;
@@ -14,6 +13,7 @@ import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.index.Index;
 import org.posthouse.mailstore.index.RowCursor;
 import org.posthouse.mailstore.index.StoreMemory;
+import org.posthouse.replication.Durable;
 import org.posthouse.wire.AtomicFiles;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
@@ -33,8 +33,7 @@ public final class WorkingCopy {
     private final StorageGroup replica;
     private final Path folder;
     private final StoreMemory memory;
-    private final ReentrantLock lock = new ReentrantLock(); // take it before the replica's locks
-    private StorageGroup open;
+    private StorageGroup open; // under this, which is taken before the replica's locks
     private boolean closed;
 
     public WorkingCopy(StorageGroup replica, Path folder, StoreMemory memory) {
@@ -56,10 +55,10 @@ public final class WorkingCopy {
         try (Stream<Path> entries = Files.list(Files.createDirectories(folder))) {
             for (Path entry : entries.filter(path -> !path.endsWith(COPY) && !path.endsWith(FORMER))
                     .toList()) {
-                FileSums.deleteAll(entry);
+                Durable.deleteTree(entry);
             }
         }
-        FileSums.syncFolder(folder);
+        Durable.syncFolder(folder);
     }
 
     public static boolean exists(Path folder) {
@@ -67,24 +66,19 @@ public final class WorkingCopy {
     }
 
     /// Opens it until [#release], making it first if there is none.
-    StorageGroup open() throws IOException {
-        lock.lock();
-        try {
-            if (closed) {
-                throw new IOException("the replica is closed");
-            }
-            if (Files.exists(folder.resolve(FORMER))) {
-                verifyFormer();
-                rename(FORMER, COPY);
-            } else if (Files.notExists(folder.resolve(COPY))) {
-                FileSums.deleteAll(folder.resolve(SCRATCH));
-                replica.linkInto(Files.createDirectory(folder.resolve(SCRATCH)));
-                rename(SCRATCH, COPY);
-            }
-            return open(COPY);
-        } finally {
-            lock.unlock();
+    synchronized StorageGroup open() throws IOException {
+        if (closed) {
+            throw new IOException("the replica is closed");
         }
+        if (Files.exists(folder.resolve(FORMER))) {
+            verifyFormer();
+            rename(FORMER, COPY);
+        } else if (Files.notExists(folder.resolve(COPY))) {
+            Durable.deleteTree(folder.resolve(SCRATCH));
+            replica.linkInto(Files.createDirectory(folder.resolve(SCRATCH)));
+            rename(SCRATCH, COPY);
+        }
+        return open(COPY);
     }
 
     private StorageGroup open(String name) throws IOException {
@@ -110,19 +104,14 @@ public final class WorkingCopy {
 
     private void rename(String from, String to) throws IOException {
         AtomicFiles.rename(folder.resolve(from), folder.resolve(to));
-        FileSums.syncFolder(folder);
+        Durable.syncFolder(folder);
     }
 
     /// Closes it. Its files stay.
-    void release() {
-        lock.lock();
-        try {
-            if (open != null) {
-                open.close();
-                open = null;
-            }
-        } finally {
-            lock.unlock();
+    synchronized void release() {
+        if (open != null) {
+            open.close();
+            open = null;
         }
     }
 
@@ -136,26 +125,21 @@ public final class WorkingCopy {
     /// Removes it, unless it is in use: the replica has caught up.
     ///
     /// @param setAside where to move a previous incarnation's files that no copy has compared, if anywhere
-    public void discard(Optional<Path> setAside) throws IOException {
-        lock.lock();
-        try {
-            if (open != null || closed) {
-                return;
-            }
-            if (setAside.isPresent() && Files.exists(folder.resolve(FORMER))) {
-                Path target = Files.createTempDirectory(Files.createDirectories(setAside.get()), "store-");
-                Files.move(folder.resolve(FORMER), target, StandardCopyOption.REPLACE_EXISTING);
-            }
-            for (String name : List.of(COPY, FORMER)) {
-                if (Files.exists(folder.resolve(name))) {
-                    FileSums.deleteAll(folder.resolve(SCRATCH));
-                    rename(name, SCRATCH);
-                }
-            }
-            FileSums.deleteAll(folder.resolve(SCRATCH));
-        } finally {
-            lock.unlock();
+    public synchronized void discard(Optional<Path> setAside) throws IOException {
+        if (open != null || closed) {
+            return;
         }
+        if (setAside.isPresent() && Files.exists(folder.resolve(FORMER))) {
+            Path target = Files.createTempDirectory(Files.createDirectories(setAside.get()), "store-");
+            Files.move(folder.resolve(FORMER), target, StandardCopyOption.REPLACE_EXISTING);
+        }
+        for (String name : List.of(COPY, FORMER)) {
+            if (Files.exists(folder.resolve(name))) {
+                Durable.deleteTree(folder.resolve(SCRATCH));
+                rename(name, SCRATCH);
+            }
+        }
+        Durable.deleteTree(folder.resolve(SCRATCH));
     }
 
     /// The replica was restored from a snapshot, so it is a better base for the next copy than the last copy is.
@@ -166,13 +150,8 @@ public final class WorkingCopy {
     }
 
     /// With the replica; a copy under way fails.
-    public void close() {
-        lock.lock();
-        try {
-            closed = true;
-            release();
-        } finally {
-            lock.unlock();
-        }
+    public synchronized void close() {
+        closed = true;
+        release();
     }
 }

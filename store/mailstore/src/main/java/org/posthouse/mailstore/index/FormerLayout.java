@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreException;
-import org.posthouse.mailstore.copy.FileSums;
+import org.posthouse.replication.Durable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
@@ -45,8 +45,8 @@ public final class FormerLayout {
         if (Files.exists(former) && !Files.exists(folder)) {
             Files.move(made, folder); // a crash came between the two moves below
         }
-        FileSums.deleteAll(former);
-        FileSums.deleteAll(made);
+        Durable.deleteTree(former);
+        Durable.deleteTree(made);
         Index index = opener.open(folder);
         byte[] meta = index.get(Keys.meta());
         if (meta == null || meta[0] != FORMAT) {
@@ -59,8 +59,8 @@ public final class FormerLayout {
         }
         Files.move(folder, former);
         Files.move(made, folder);
-        FileSums.syncFolder(folder.toAbsolutePath().getParent());
-        FileSums.deleteAll(former);
+        Durable.syncFolder(folder.toAbsolutePath().getParent());
+        Durable.deleteTree(former);
         return opener.open(folder);
     }
 

@@ -86,7 +86,7 @@ public final class MoveSource implements AutoCloseable {
     public MoveSource(MailStore store, MoveTarget target, String address, Pace pace, boolean packed) {
         this.packed = packed;
         this.store = store;
-        this.background = store.source().group().settings().background();
+        this.background = store.source().runtime().background();
         this.target = target;
         this.scope = target.scope();
         this.address = address;

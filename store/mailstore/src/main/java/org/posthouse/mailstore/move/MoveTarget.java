@@ -154,7 +154,7 @@ public record MoveTarget(Transport transport, MoveScope scope, long attempt) {
     private static boolean index(MailStore store, String address) throws IOException {
         Optional<AccountIndexer> indexer =
                 store.source().group().settings().summaries().flatMap(SummaryFormat::indexer);
-        Background background = store.source().group().settings().background();
+        Background background = store.source().runtime().background();
         long end = background.nanos() + INDEX_TIME.toNanos();
         while (indexer.isPresent() && indexer.get().step(store, address) == AccountIndexer.Step.MORE) {
             if (background.nanos() - end > 0) {

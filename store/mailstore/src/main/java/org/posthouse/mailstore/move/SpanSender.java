@@ -101,7 +101,7 @@ final class SpanSender {
             bytes += (int) body.length();
             return piece(body.record(0));
         }
-        long stagedId = source.source().group().settings().random().nextLong();
+        long stagedId = source.source().runtime().random().nextLong();
         long offset = 0;
         for (int at = 0; at < body.pieceCount(); at++) {
             byte[] record = body.record(at);

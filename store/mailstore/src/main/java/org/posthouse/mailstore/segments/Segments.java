@@ -29,6 +29,7 @@ import org.posthouse.mailstore.copy.FileSums;
 import org.posthouse.mailstore.index.Hashes;
 import org.posthouse.mailstore.index.Meta;
 import org.posthouse.mailstore.index.Rows;
+import org.posthouse.replication.Durable;
 
 /// The folder of body segments: append-only files named by number. One is open and grows by [#append]; all others are
 /// closed, never change, and are marked read-only once they are on disk. What a crash left behind the length that the
@@ -285,7 +286,7 @@ public final class Segments implements Closeable {
                 fresh |= !writing.named;
             }
             if (fresh) {
-                FileSums.syncFolder(folder);
+                Durable.syncFolder(folder);
             }
             Iterator<Writing> each = unsynced.iterator();
             while (each.hasNext()) {

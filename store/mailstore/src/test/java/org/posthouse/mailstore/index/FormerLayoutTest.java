@@ -16,8 +16,8 @@ import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreFixture;
 import org.posthouse.mailstore.StoreSettings;
 import org.posthouse.mailstore.Workload;
-import org.posthouse.mailstore.copy.FileSums;
 import org.posthouse.mailstore.views.MailboxView;
+import org.posthouse.replication.Durable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
@@ -109,7 +109,7 @@ class FormerLayoutTest {
             });
             to.write(batch);
         }
-        FileSums.deleteAll(today);
+        Durable.deleteTree(today);
         Files.move(former, today);
     }
 
