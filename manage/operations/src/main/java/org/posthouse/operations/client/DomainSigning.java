@@ -86,6 +86,6 @@ public record DomainSigning(ClusterControl control, ClusterImage image, String d
 
     private DomainSigning set(DomainKeys keys) throws IOException {
         control.submit(new MailFlowCommand.SetDomainKeys(domain, keys(), keys));
-        return new DomainSigning(control, control.image(), domain, DkimKeys.published(control.calls(), domain));
+        return new DomainSigning(control, control.image(), domain, inFiles);
     }
 }
