@@ -1,7 +1,6 @@
 package org.posthouse.jmap;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.InputStream;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.function.LongFunction;
@@ -56,30 +55,6 @@ final class RemoteBlob implements MailStore.Body {
             done += count;
         }
         return done;
-    }
-
-    @Override
-    public InputStream stream(long offset, long bytes) {
-        long end = offset + Math.min(bytes, length - offset);
-        return new InputStream() {
-            private long position = offset;
-
-            @Override
-            public int read() {
-                byte[] one = new byte[1];
-                return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-            }
-
-            @Override
-            public int read(byte[] into, int at, int wanted) {
-                if (position >= end) {
-                    return wanted == 0 ? 0 : -1;
-                }
-                int count = RemoteBlob.this.read(position, into, at, (int) Math.min(wanted, end - position));
-                position += count;
-                return count;
-            }
-        };
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.posthouse.mail;
 
+import java.util.Arrays;
 import java.util.Locale;
 
 /// Undoes a Content-Transfer-Encoding (RFC 2045 section 6) piece by piece. Never fails: what is not of the
@@ -30,6 +31,14 @@ public abstract sealed class TransferDecoder {
     /// Whether anything has to be undone.
     public static boolean changes(String encoding) {
         return !(of(encoding) instanceof Plain);
+    }
+
+    /// Decodes the body of a part of a message that is in memory.
+    public static byte[] decode(byte[] message, MimePart part) {
+        int length = (int) part.bodyLength();
+        byte[] decoded = new byte[length + HELD_BYTES_MAX];
+        TransferDecoder decoder = of(part.headers().first("Content-Transfer-Encoding"));
+        return Arrays.copyOf(decoded, decoder.decode(message, (int) part.bodyStart(), length, decoded));
     }
 
     /// Decodes the next bytes.

@@ -13,7 +13,6 @@ import java.io.Reader;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -105,12 +104,8 @@ public final class ReportFile {
 
     private void message(byte[] bytes, int depth) {
         for (MimePart part : MimeScanner.scan(bytes).all()) {
-            String encoding = part.headers().first("Content-Transfer-Encoding");
             if (part.bodyStart() > 0 && (part.children().isEmpty() || part.encodedMessage())) {
-                int length = (int) part.bodyLength();
-                byte[] decoded = new byte[length + TransferDecoder.HELD_BYTES_MAX];
-                int count = TransferDecoder.of(encoding).decode(bytes, (int) part.bodyStart(), length, decoded);
-                search(Arrays.copyOf(decoded, count), depth + 1);
+                search(TransferDecoder.decode(bytes, part), depth + 1);
             }
         }
     }

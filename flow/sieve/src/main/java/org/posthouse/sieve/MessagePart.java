@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.posthouse.mail.DecodedInput;
 import org.posthouse.mail.MimePart;
 import org.posthouse.mail.MimeScanner;
 
@@ -54,7 +55,7 @@ final class MessagePart {
 
     static MessagePart scan(SieveMessage message) {
         MimeScanner scanner = new MimeScanner();
-        byte[] block = new byte[(int) Math.min(message.length(), PartStream.BLOCK_BYTES)];
+        byte[] block = new byte[(int) Math.min(message.length(), DecodedInput.BLOCK_BYTES)];
         try {
             for (long at = 0; at < message.length(); ) {
                 int count = message.read(at, block);

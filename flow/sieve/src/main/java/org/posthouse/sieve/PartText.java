@@ -45,7 +45,7 @@ final class PartText {
         if (cached != null) {
             return test.test(cached);
         }
-        InputStream bytes = new PartStream(tree.message, start, end, coding.transferEncoding());
+        InputStream bytes = tree.message.decoded(start, end, coding.transferEncoding());
         try (Reader reader = new InputStreamReader(bytes, coding.text() ? Charsets.of(coding.charset()) : ISO_8859_1)) {
             HtmlText html = coding.html() ? new HtmlText(false) : null;
             StringBuilder window = new StringBuilder();

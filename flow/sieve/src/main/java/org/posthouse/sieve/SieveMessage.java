@@ -2,7 +2,9 @@ package org.posthouse.sieve;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.List;
+import org.posthouse.mail.DecodedInput;
 import org.posthouse.mail.Headers;
 
 /// A message as scripts see it. Use one for all recipients, on one thread at a time: a field is decoded once, when
@@ -65,6 +67,13 @@ public final class SieveMessage {
         return (int) Math.min(count, length - at);
     }
 
+    /// Returns a range with its transfer encoding undone.
+    ///
+    /// @param encoding null for none
+    InputStream decoded(long start, long end, String encoding) {
+        return new DecodedInput((at, into, _) -> read(at, into), start, end, encoding);
+    }
+
     public Headers header() throws IOException {
         return fields().headers;
     }
@@ -90,7 +99,7 @@ public final class SieveMessage {
             byte[] block = new byte[(int) Math.min(wanted, length)];
             int got = block.length == 0 ? 0 : read(0, block);
             if (got < block.length) {
-                new PartStream(this, got, block.length, null).readNBytes(block, got, block.length - got);
+                decoded(got, block.length, null).readNBytes(block, got, block.length - got);
             }
             FieldIndex parsed = new FieldIndex(Headers.of(block));
             // Nearer to the block's end, a field that is cut off might look like the start of the body.

@@ -41,6 +41,6 @@ final class Scripts {
     }
 
     static String text(SieveMessage message) throws IOException {
-        return new String(new PartStream(message, 0, message.length(), null).readAllBytes(), UTF_8);
+        return new String(message.decoded(0, message.length(), null).readAllBytes(), UTF_8);
     }
 }

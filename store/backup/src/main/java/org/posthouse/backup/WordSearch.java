@@ -49,10 +49,8 @@ record WordSearch(List<String> words) {
     }
 
     private static String text(byte[] message, MimePart part) {
-        byte[] decoded = new byte[(int) part.bodyLength() + TransferDecoder.HELD_BYTES_MAX];
-        int length = TransferDecoder.of(part.headers().first("Content-Transfer-Encoding"))
-                .decode(message, (int) part.bodyStart(), (int) part.bodyLength(), decoded);
-        String text = new String(decoded, 0, length, Charsets.of(part.type().parameter("charset")));
+        byte[] decoded = TransferDecoder.decode(message, part);
+        String text = new String(decoded, Charsets.of(part.type().parameter("charset")));
         return part.type().is("text/html") ? HtmlText.of(text) : text;
     }
 

@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.posthouse.mail.BlockInput;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.derived.AccountRows;
@@ -197,7 +198,22 @@ public interface MailStore {
         int read(long offset, byte[] into, int at, int length);
 
         /// From an offset to the end or `length` bytes.
-        InputStream stream(long offset, long length);
+        default InputStream stream(long offset, long length) {
+            long end = offset + Math.min(length, length() - offset);
+            return new BlockInput() {
+                private long next = offset;
+
+                @Override
+                public int read(byte[] into, int at, int wanted) {
+                    if (next >= end) {
+                        return wanted == 0 ? 0 : -1;
+                    }
+                    int taken = Body.this.read(next, into, at, (int) Math.min(wanted, end - next));
+                    next += taken;
+                    return taken;
+                }
+            };
+        }
 
         @Override
         void close();

@@ -1,6 +1,5 @@
 package org.posthouse.sharing;
 
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
@@ -8,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongFunction;
-import org.posthouse.mail.BlockInput;
 import org.posthouse.mailstore.Bodies;
 import org.posthouse.mailstore.KeptBody;
 import org.posthouse.mailstore.MailStore;
@@ -112,24 +110,6 @@ final class RemoteBodies extends Bodies {
             if (part.limit() == 0) {
                 throw new StoreException(StoreException.Kind.CORRUPT, "the message is truncated");
             }
-        }
-
-        @Override
-        public InputStream stream(long offset, long count) {
-            long end = offset + Math.min(count, length - offset);
-            return new BlockInput() {
-                private long next = offset;
-
-                @Override
-                public int read(byte[] into, int at, int wanted) {
-                    if (next >= end) {
-                        return wanted == 0 ? 0 : -1;
-                    }
-                    int taken = Open.this.read(next, into, at, (int) Math.min(wanted, end - next));
-                    next += taken;
-                    return taken;
-                }
-            };
         }
 
         @Override

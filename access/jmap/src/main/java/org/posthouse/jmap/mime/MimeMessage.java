@@ -6,7 +6,6 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.Reader;
-import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.posthouse.imap.fetch.Summarized;
 import org.posthouse.mail.Charsets;
+import org.posthouse.mail.DecodedInput;
 import org.posthouse.mail.MimePart;
 import org.posthouse.mail.MimeScanner;
 import org.posthouse.mail.TransferDecoder;
@@ -23,7 +23,7 @@ import org.posthouse.wire.Computing;
 
 /// A message that is open for reading its parts. Only its headers are in memory. Close it.
 public final class MimeMessage implements AutoCloseable {
-    private static final int CHUNK_BYTES = 32 << 10;
+    private static final int CHUNK_BYTES = DecodedInput.BLOCK_BYTES;
 
     private final MailStore.Body body;
     private final BodyPart root;
@@ -124,7 +124,8 @@ public final class MimeMessage implements AutoCloseable {
 
     /// A part without its transfer encoding, while the message is open.
     public InputStream stream(BodyPart part) {
-        return new Decoding(part.mime(), TransferDecoder.of(encoding(part)));
+        return new DecodedInput(
+                this::readEncoded, part.mime().bodyStart(), part.mime().bodyEnd(), encoding(part));
     }
 
     private static String encoding(BodyPart part) {
@@ -189,49 +190,13 @@ public final class MimeMessage implements AutoCloseable {
         body.close();
     }
 
-    private final class Decoding extends InputStream {
-        private final TransferDecoder decoder;
-        private final long end;
-        private final byte[] raw;
-        private final ByteBuffer decoded;
-        private long next;
-
-        Decoding(MimePart part, TransferDecoder decoder) {
-            this.decoder = decoder;
-            this.next = part.bodyStart();
-            this.end = part.bodyEnd();
-            this.raw = new byte[Math.clamp(part.bodyLength(), 1, CHUNK_BYTES)];
-            this.decoded = ByteBuffer.allocate(raw.length + TransferDecoder.HELD_BYTES_MAX)
-                    .limit(0);
+    private int readEncoded(long at, byte[] into, int wanted) throws IOException {
+        int count = body.read(at, into, 0, wanted);
+        if (count <= 0) {
+            throw new IOException("a body is truncated at " + at);
         }
-
-        private boolean fill() throws IOException {
-            while (!decoded.hasRemaining() && next < end) {
-                int count = body.read(next, raw, 0, (int) Math.min(raw.length, end - next));
-                if (count <= 0) {
-                    throw new IOException("a body is truncated at " + next);
-                }
-                next += count;
-                decoded.clear().limit(decoder.decode(raw, 0, count, decoded.array()));
-                giveWay(count);
-            }
-            return decoded.hasRemaining();
-        }
-
-        @Override
-        public int read() throws IOException {
-            return fill() ? decoded.get() & 0xff : -1;
-        }
-
-        @Override
-        public int read(byte[] into, int at, int length) throws IOException {
-            if (length > 0 && !fill()) {
-                return -1;
-            }
-            int count = Math.min(length, decoded.remaining());
-            decoded.get(into, at, count);
-            return count;
-        }
+        giveWay(count);
+        return count;
     }
 
     public static MailStore.Body body(byte[] bytes) {

@@ -1,14 +1,21 @@
-package org.posthouse.sieve;
+package org.posthouse.mail;
 
 import java.io.IOException;
 import java.io.InputStream;
-import org.posthouse.mail.TransferDecoder;
 
-/// A range of a message, with its transfer encoding undone.
-final class PartStream extends InputStream {
-    static final int BLOCK_BYTES = 32 << 10;
+/// A range of a message with its transfer encoding undone, read block by block.
+public final class DecodedInput extends InputStream {
+    /// The most that is read from the source at once.
+    public static final int BLOCK_BYTES = 32 << 10;
 
-    private final SieveMessage message;
+    /// Reads the encoded message.
+    @FunctionalInterface
+    public interface Source {
+        /// @return how many bytes were read, at least one; those beyond `wanted` are ignored
+        int read(long at, byte[] into, int wanted) throws IOException;
+    }
+
+    private final Source source;
     private final TransferDecoder decoder;
     private final long end;
     private final byte[] encoded;
@@ -18,8 +25,8 @@ final class PartStream extends InputStream {
     private int filled;
 
     /// @param encoding null for none
-    PartStream(SieveMessage message, long start, long end, String encoding) {
-        this.message = message;
+    public DecodedInput(Source source, long start, long end, String encoding) {
+        this.source = source;
         this.decoder = TransferDecoder.of(encoding);
         this.at = start;
         this.end = end;
@@ -29,7 +36,8 @@ final class PartStream extends InputStream {
 
     private boolean fill() throws IOException {
         while (taken == filled && at < end) {
-            int count = (int) Math.min(message.read(at, encoded), end - at);
+            int wanted = (int) Math.min(encoded.length, end - at);
+            int count = Math.min(source.read(at, encoded, wanted), wanted);
             at += count;
             taken = 0;
             filled = decoder.decode(encoded, 0, count, decoded);
