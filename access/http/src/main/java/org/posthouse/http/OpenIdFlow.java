@@ -11,8 +11,6 @@ import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
@@ -28,6 +26,7 @@ import org.posthouse.directory.JwtVerifier;
 import org.posthouse.directory.OidcKeys;
 import org.posthouse.directory.ProviderTls;
 import org.posthouse.directory.RandomSecrets;
+import org.posthouse.mail.Hashing;
 import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.LogText;
 
@@ -259,11 +258,7 @@ public final class OpenIdFlow {
     }
 
     private static String challenge(String verifier) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(verifier.getBytes(US_ASCII));
-            return Base64.getUrlEncoder().withoutPadding().encodeToString(hash);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
+        byte[] hash = Hashing.sha256().digest(verifier.getBytes(US_ASCII));
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(hash);
     }
 }

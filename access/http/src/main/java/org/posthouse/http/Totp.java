@@ -3,14 +3,13 @@ package org.posthouse.http;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.posthouse.directory.RandomSecrets;
+import org.posthouse.mail.Hashing;
 
 /// Time-based one-time passwords (RFC 6238) as every authenticator app makes them: SHA-1, six digits, 30 seconds.
 ///
@@ -39,17 +38,11 @@ public record Totp(String secret) {
 
     /// Returns the code that is valid at a time.
     public String code(long millis) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA1");
-            mac.init(new SecretKeySpec(key(), "HmacSHA1"));
-            byte[] hash = mac.doFinal(ByteBuffer.allocate(Long.BYTES)
-                    .putLong(millis / STEP_MILLIS)
-                    .array());
-            int number = ByteBuffer.wrap(hash).getInt(hash[hash.length - 1] & 0xf) & Integer.MAX_VALUE; // RFC 4226, 5.3
-            return String.format(Locale.ROOT, "%06d", number % 1_000_000);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("HmacSHA1 is not available", e);
-        }
+        Mac mac = Hashing.mac("HmacSHA1", key());
+        byte[] hash = mac.doFinal(
+                ByteBuffer.allocate(Long.BYTES).putLong(millis / STEP_MILLIS).array());
+        int number = ByteBuffer.wrap(hash).getInt(hash[hash.length - 1] & 0xf) & Integer.MAX_VALUE; // RFC 4226, 5.3
+        return String.format(Locale.ROOT, "%06d", number % 1_000_000);
     }
 
     /// The time step of a code, if it is the present one or next to it (RFC 6238, 5.2).

@@ -8,13 +8,13 @@ import java.util.Base64;
 import java.util.SortedMap;
 import java.util.UUID;
 import javax.crypto.Mac;
+import org.posthouse.mail.Hashing;
 import org.posthouse.mail.Headers;
 import org.posthouse.mail.Octets;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.RecordLifetime;
-import org.posthouse.session.AccessKeys;
 
 /// Tells an article whose header was checked when it came by news from a message that only looks so, as IMAP can
 /// store any bytes. Its last field has a key's name and an HMAC of the fields before. The keys are memos; a restore
@@ -52,7 +52,7 @@ record ArticleSeal(MailStore store) {
     }
 
     private static String mac(String key, byte[] fields) {
-        Mac mac = AccessKeys.mac(key.getBytes(UTF_8));
+        Mac mac = Hashing.mac("HmacSHA256", key.getBytes(UTF_8));
         return Base64.getEncoder().withoutPadding().encodeToString(mac.doFinal(fields));
     }
 }

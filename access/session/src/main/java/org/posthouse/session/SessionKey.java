@@ -6,6 +6,7 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.UUID;
 import javax.crypto.Mac;
+import org.posthouse.mail.Hashing;
 
 /// Signs what a front end keeps of one session and must not be able to change: which mailbox is selected, and the plan
 /// of a line that is half sent. The signature stands behind the bytes, where an owner of an earlier release does not
@@ -26,7 +27,7 @@ public final class SessionKey {
     ///
     /// @param purpose what they are: they pass for nothing else
     public byte[] signed(String purpose, byte[] bytes) {
-        Mac mac = AccessKeys.mac(key);
+        Mac mac = Hashing.mac("HmacSHA256", key);
         mac.update((purpose + " of " + session + "\n").getBytes(StandardCharsets.US_ASCII));
         return ByteBuffer.allocate(bytes.length + SIGNATURE_BYTES)
                 .put(bytes)

@@ -2,12 +2,11 @@ package org.posthouse.webmail;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.Optional;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import org.posthouse.mail.Hashing;
 
 /// This server's addresses for outside images. They are signed for one user, so the proxy fetches only what stood
 /// in a mail whose images that user has asked for.
@@ -16,11 +15,11 @@ final class ImageAddresses {
 
     private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
 
-    private final SecretKeySpec key;
+    private final byte[] key;
     private final String user;
 
     ImageAddresses(byte[] key, String user) {
-        this.key = new SecretKeySpec(key, "HmacSHA256");
+        this.key = key.clone();
         this.user = user;
     }
 
@@ -38,12 +37,7 @@ final class ImageAddresses {
     }
 
     private String signature(String encoded) {
-        try {
-            Mac mac = Mac.getInstance(key.getAlgorithm());
-            mac.init(key);
-            return BASE64.encodeToString(mac.doFinal((PATH + "\n" + user + "\n" + encoded).getBytes(UTF_8)));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("HMAC is not available", e);
-        }
+        Mac mac = Hashing.mac("HmacSHA256", key);
+        return BASE64.encodeToString(mac.doFinal((PATH + "\n" + user + "\n" + encoded).getBytes(UTF_8)));
     }
 }

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import org.posthouse.mail.Hashing;
 import org.posthouse.mail.Octets;
 
 /// Octet strings that hold UTF-8.
@@ -99,14 +99,10 @@ final class Utf8Octets {
 
     /// 32 hexadecimal digits. Callers store them, so the computation must not change.
     static String digest(String... pieces) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            for (String piece : pieces) {
-                digest.update((piece.length() + ":" + piece).getBytes(UTF_8));
-            }
-            return HexFormat.of().formatHex(digest.digest(), 0, 16);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
+        MessageDigest digest = Hashing.sha256();
+        for (String piece : pieces) {
+            digest.update((piece.length() + ":" + piece).getBytes(UTF_8));
         }
+        return HexFormat.of().formatHex(digest.digest(), 0, 16);
     }
 }

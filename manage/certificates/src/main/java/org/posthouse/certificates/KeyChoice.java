@@ -1,14 +1,13 @@
 package org.posthouse.certificates;
 
 import java.io.IOException;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import org.posthouse.cluster.Acme;
 import org.posthouse.dns.MailDns;
+import org.posthouse.mail.Hashing;
 
 /// Which key a certificate gets: a new one, unless that could lock out senders who check DANE (RFC 7671 section 8.1).
 
@@ -63,16 +62,10 @@ public final class KeyChoice {
     }
 
     private static String data(Acme.Key key, int matchingType) {
-        byte[] encoded = Base64.getDecoder().decode(key.publicKey());
-        try {
-            return HexFormat.of()
-                    .formatHex(
-                            matchingType == 0
-                                    ? encoded
-                                    : MessageDigest.getInstance(matchingType == 1 ? "SHA-256" : "SHA-512")
-                                            .digest(encoded));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("SHA-2 is not available", e);
+        byte[] data = Base64.getDecoder().decode(key.publicKey());
+        if (matchingType != 0) {
+            data = Hashing.digest(matchingType == 1 ? "SHA-256" : "SHA-512").digest(data);
         }
+        return HexFormat.of().formatHex(data);
     }
 }

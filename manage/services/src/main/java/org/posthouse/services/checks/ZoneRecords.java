@@ -1,8 +1,6 @@
 package org.posthouse.services.checks;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -12,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.posthouse.mail.Hashing;
 import org.posthouse.mailauth.DomainNames;
 import org.posthouse.services.checks.SendingAddresses.Source;
 
@@ -233,15 +232,9 @@ public record ZoneRecords(String domain, MailSite site, Map<String, String> keys
                 entries);
     }
 
-    /// The hash of its key, as RFC 7672 section 3.1 recommends.
+    /// Returns the TLSA data for the hash of a certificate's key, as RFC 7672 section 3.1 recommends.
     public static String tlsa(X509Certificate certificate) {
-        try {
-            return "3 1 1 "
-                    + HexFormat.of()
-                            .formatHex(MessageDigest.getInstance("SHA-256")
-                                    .digest(certificate.getPublicKey().getEncoded()));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
+        byte[] key = certificate.getPublicKey().getEncoded();
+        return "3 1 1 " + HexFormat.of().formatHex(Hashing.sha256().digest(key));
     }
 }
