@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -33,8 +32,7 @@ final class Doors {
     }
 
     private final Opener opener;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Map<Port, InetSocketAddress> at; // under lock, as all below; with the ports that were bound
+    private final Map<Port, InetSocketAddress> at; // guarded by this, as all below; with the ports that were bound
     private final Set<InetAddress> more = new LinkedHashSet<>();
     private final Map<Door, Listener> open = new LinkedHashMap<>();
     private final List<Listener> shut = new ArrayList<>(); // with somebody inside still
@@ -53,37 +51,26 @@ final class Doors {
     /// Opens all that are not open, but the optional ones.
     ///
     /// @throws IOException if a port cannot be bound; those before it are open then
-    void open() throws IOException {
-        lock.lock();
-        try {
-            for (Map.Entry<Port, InetSocketAddress> each : at.entrySet()) {
-                if (!each.getKey().optional()) {
-                    each.setValue(
-                            open(new Door(each.getKey(), Optional.empty())).address());
-                }
+    synchronized void open() throws IOException {
+        for (Map.Entry<Port, InetSocketAddress> each : at.entrySet()) {
+            if (!each.getKey().optional()) {
+                each.setValue(open(new Door(each.getKey(), Optional.empty())).address());
             }
-            for (InetAddress address : more) {
-                openOn(address);
-            }
-            admitting = true;
-        } finally {
-            lock.unlock();
         }
+        for (InetAddress address : more) {
+            openOn(address);
+        }
+        admitting = true;
     }
 
     /// Lets clients in who connect to this address too, by the same ports. Nothing is to be done where the doors are
     /// on all addresses of the machine, or are shut: then they open with the others.
     ///
     /// @throws IOException if a port cannot be bound
-    void add(InetAddress address) throws IOException {
-        lock.lock();
-        try {
-            more.add(address);
-            if (!open.isEmpty()) {
-                openOn(address);
-            }
-        } finally {
-            lock.unlock();
+    synchronized void add(InetAddress address) throws IOException {
+        more.add(address);
+        if (!open.isEmpty()) {
+            openOn(address);
         }
     }
 
@@ -98,27 +85,22 @@ final class Doors {
     /// Opens the optional doors that are wanted wherever the others are open, and shuts the rest.
     ///
     /// @return why some cannot be opened
-    List<String> offer(Predicate<Port> wanted) {
+    synchronized List<String> offer(Predicate<Port> wanted) {
         List<String> failures = new ArrayList<>();
-        lock.lock();
-        try {
-            Predicate<Port> offered = port -> port.optional() && admitting && wanted.test(port);
-            shut(door -> door.port.optional() && !offered.test(door.port));
-            for (Port port : at.keySet().stream().filter(offered).toList()) {
-                try {
-                    at.put(port, open(new Door(port, Optional.empty())).address());
-                    for (InetAddress address :
-                            at.get(port).getAddress().isAnyLocalAddress() ? Set.<InetAddress>of() : more) {
-                        open(new Door(port, Optional.of(address)));
-                    }
-                } catch (IOException e) {
-                    failures.add(e.getMessage());
+        Predicate<Port> offered = port -> port.optional() && admitting && wanted.test(port);
+        shut(door -> door.port.optional() && !offered.test(door.port));
+        for (Port port : at.keySet().stream().filter(offered).toList()) {
+            try {
+                at.put(port, open(new Door(port, Optional.empty())).address());
+                for (InetAddress address :
+                        at.get(port).getAddress().isAnyLocalAddress() ? Set.<InetAddress>of() : more) {
+                    open(new Door(port, Optional.of(address)));
                 }
+            } catch (IOException e) {
+                failures.add(e.getMessage());
             }
-            return failures;
-        } finally {
-            lock.unlock();
         }
+        return failures;
     }
 
     private Listener open(Door door) throws IOException {
@@ -150,25 +132,17 @@ final class Doors {
                 .collect(Collectors.toSet());
     }
 
-    private List<Listener> all() {
-        lock.lock();
-        try {
-            return Stream.concat(open.values().stream(), shut.stream()).toList();
-        } finally {
-            lock.unlock();
-        }
+    private synchronized List<Listener> all() {
+        return Stream.concat(open.values().stream(), shut.stream()).toList();
     }
 
     /// Sends those away who came in by an address, and lets nobody in there any more unless the doors are on all.
     ///
     /// @param deadline after which those still busy are cut
     void remove(InetAddress address, Duration deadline) {
-        lock.lock();
-        try {
+        synchronized (this) {
             more.remove(address);
             shut(door -> door.on.equals(Optional.of(address)));
-        } finally {
-            lock.unlock();
         }
         atOnce(all(), listener -> listener.dismiss(address, deadline));
     }
@@ -181,24 +155,14 @@ final class Doors {
     }
 
     /// Lets nobody in any more.
-    void shut() {
-        lock.lock();
-        try {
-            shut(_ -> true);
-            admitting = false;
-        } finally {
-            lock.unlock();
-        }
+    synchronized void shut() {
+        shut(_ -> true);
+        admitting = false;
     }
 
     /// Whether nobody is let in now.
-    boolean areShut() {
-        lock.lock();
-        try {
-            return open.isEmpty();
-        } finally {
-            lock.unlock();
-        }
+    synchronized boolean areShut() {
+        return open.isEmpty();
     }
 
     /// Sends those away who are inside of doors that are shut, each as soon as it waits for its client.
@@ -206,12 +170,9 @@ final class Doors {
     /// @param deadline after which those still busy are cut
     void sendAway(Duration deadline) {
         List<Listener> left;
-        lock.lock();
-        try {
+        synchronized (this) {
             left = List.copyOf(shut);
             shut.clear();
-        } finally {
-            lock.unlock();
         }
         atOnce(left, listener -> listener.close(deadline));
     }
@@ -225,52 +186,32 @@ final class Doors {
     }
 
     /// Where clients come in for something, with the port that was bound; also while that door is shut.
-    Optional<InetSocketAddress> address(Port port) {
-        lock.lock();
-        try {
-            return Optional.ofNullable(at.get(port));
-        } finally {
-            lock.unlock();
-        }
+    synchronized Optional<InetSocketAddress> address(Port port) {
+        return Optional.ofNullable(at.get(port));
     }
 
     /// The ports, by their words; optional ones only while they are open.
-    SortedMap<String, Integer> ports() {
+    synchronized SortedMap<String, Integer> ports() {
         SortedMap<String, Integer> ports = new TreeMap<>();
-        lock.lock();
-        try {
-            at.forEach((port, address) -> {
-                if (!port.optional() || open.containsKey(new Door(port, Optional.empty()))) {
-                    ports.put(port.word(), address.getPort());
-                }
-            });
-        } finally {
-            lock.unlock();
-        }
+        at.forEach((port, address) -> {
+            if (!port.optional() || open.containsKey(new Door(port, Optional.empty()))) {
+                ports.put(port.word(), address.getPort());
+            }
+        });
         return ports;
     }
 
     /// The address of the first door; `""` without doors.
-    String host() {
-        lock.lock();
-        try {
-            return at.values().stream()
-                    .map(address -> address.getAddress().getHostAddress())
-                    .findFirst()
-                    .orElse("");
-        } finally {
-            lock.unlock();
-        }
+    synchronized String host() {
+        return at.values().stream()
+                .map(address -> address.getAddress().getHostAddress())
+                .findFirst()
+                .orElse("");
     }
 
     /// How many are inside.
-    int connections() {
-        lock.lock();
-        try {
-            int inside = open.values().stream().mapToInt(Listener::connections).sum();
-            return inside + shut.stream().mapToInt(Listener::connections).sum();
-        } finally {
-            lock.unlock();
-        }
+    synchronized int connections() {
+        int inside = open.values().stream().mapToInt(Listener::connections).sum();
+        return inside + shut.stream().mapToInt(Listener::connections).sum();
     }
 }

@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -34,8 +33,7 @@ final class KnownNodes implements LinkListener {
     private final Map<String, InetSocketAddress> configured = new TreeMap<>();
     private final Consumer<Map<String, List<InetSocketAddress>>> peers;
     private final Predicate<String> linked;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Map<String, InetSocketAddress> sought = new TreeMap<>(); // under lock, as below
+    private final Map<String, InetSocketAddress> sought = new TreeMap<>(); // guarded by this, as below
     private Optional<NodeAddresses> newest = Optional.empty();
     private Optional<Path> file = Optional.empty();
 
@@ -54,42 +52,38 @@ final class KnownNodes implements LinkListener {
 
     /// Begins with the first ones.
     void begin() {
-        locked(this::link);
+        link();
     }
 
     /// Also seeks the nodes that were known before the last stop, and keeps each new list in that file.
-    void rememberIn(Path saved) {
-        locked(() -> {
-            file = Optional.of(saved);
-            if (newest.isPresent()) {
-                save(saved, newest.get());
-            } else if (Files.exists(saved)) {
-                try {
-                    add(NodeAddresses.parse(Files.readString(saved).strip()));
-                    link();
-                } catch (IOException | IllegalArgumentException e) {
-                    log.warn("Ignoring {}: {}", saved, e.toString());
-                }
+    synchronized void rememberIn(Path saved) {
+        file = Optional.of(saved);
+        if (newest.isPresent()) {
+            save(saved, newest.get());
+        } else if (Files.exists(saved)) {
+            try {
+                add(NodeAddresses.parse(Files.readString(saved).strip()));
+                link();
+            } catch (IOException | IllegalArgumentException e) {
+                log.warn("Ignoring {}: {}", saved, e.toString());
             }
-        });
+        }
     }
 
     /// Takes a list in, if it is newer than the one that is known; an empty one is none.
-    void take(NodeAddresses told) {
-        locked(() -> {
-            Optional<NodeAddresses> before = newest;
-            if (told.version() <= before.map(NodeAddresses::version).orElse(-1L)
-                    || told.addresses().isEmpty()) {
-                return;
-            }
-            newest = Optional.of(told);
-            if (before.isEmpty() || !before.get().addresses().equals(told.addresses())) {
-                log.info("The cluster's nodes are {}.", told.addresses());
-                add(told);
-                link();
-                file.ifPresent(saved -> save(saved, told));
-            }
-        });
+    synchronized void take(NodeAddresses told) {
+        Optional<NodeAddresses> before = newest;
+        if (told.version() <= before.map(NodeAddresses::version).orElse(-1L)
+                || told.addresses().isEmpty()) {
+            return;
+        }
+        newest = Optional.of(told);
+        if (before.isEmpty() || !before.get().addresses().equals(told.addresses())) {
+            log.info("The cluster's nodes are {}.", told.addresses());
+            add(told);
+            link();
+            file.ifPresent(saved -> save(saved, told));
+        }
     }
 
     private void add(NodeAddresses list) {
@@ -108,7 +102,7 @@ final class KnownNodes implements LinkListener {
         }
     }
 
-    private void link() {
+    private synchronized void link() {
         newest.map(list -> list.addresses().keySet())
                 .filter(listed -> listed.stream().anyMatch(node -> linked.test(PEER + node)))
                 .ifPresent(sought.keySet()::retainAll);
@@ -124,7 +118,7 @@ final class KnownNodes implements LinkListener {
 
     @Override
     public void up(Link link) {
-        locked(this::link);
+        link();
     }
 
     @Override
@@ -133,18 +127,7 @@ final class KnownNodes implements LinkListener {
     }
 
     /// Their names, in order.
-    SortedSet<String> names() {
-        SortedSet<String> names = new TreeSet<>();
-        locked(() -> names.addAll(sought.keySet()));
-        return names;
-    }
-
-    private void locked(Runnable work) {
-        lock.lock();
-        try {
-            work.run();
-        } finally {
-            lock.unlock();
-        }
+    synchronized SortedSet<String> names() {
+        return new TreeSet<>(sought.keySet());
     }
 }

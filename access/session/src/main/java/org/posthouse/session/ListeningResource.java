@@ -15,7 +15,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ClientProtocol;
@@ -47,9 +46,8 @@ public abstract class ListeningResource implements ResourceType.Resource {
     private final ServiceGate gate = ServiceGate.closed();
     private final List<Door> doors = new ArrayList<>();
     private final List<Bound> standing = new ArrayList<>();
-    private final ReentrantLock lock = new ReentrantLock();
-    private final SortedMap<String, Bound> moving = new TreeMap<>(); // under lock, by address and port
-    private boolean online; // under lock
+    private final SortedMap<String, Bound> moving = new TreeMap<>(); // guarded by this, by address and port
+    private boolean online; // guarded by this
 
     private record Door(int port, boolean implicitTls, Listener.Farewell farewell, Listener.Service service) {}
 
@@ -103,7 +101,12 @@ public abstract class ListeningResource implements ResourceType.Resource {
 
     @Override
     public final void online() throws IOException {
-        lock.lock();
+        bindMoving();
+        serving(true);
+        gate.open();
+    }
+
+    private synchronized void bindMoving() throws IOException {
         try {
             online = true;
             if (!openMoving()) {
@@ -113,11 +116,7 @@ public abstract class ListeningResource implements ResourceType.Resource {
             online = false;
             closeMoving();
             throw e;
-        } finally {
-            lock.unlock();
         }
-        serving(true);
-        gate.open();
     }
 
     /// Tells a subclass that the resource begins or ceases to serve. It must return at once.
@@ -153,35 +152,24 @@ public abstract class ListeningResource implements ResourceType.Resource {
         boolean done = false;
         while (!done) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(TRY_AGAIN_MILLIS));
-            lock.lock();
             try {
-                done = !online || openMoving();
+                synchronized (this) {
+                    done = !online || openMoving();
+                }
             } catch (IOException e) {
                 LOG.warn("{}: {}", name, e.getMessage());
                 done = true;
-            } finally {
-                lock.unlock();
             }
         }
     }
 
-    private void closeMoving() {
-        lock.lock();
-        try {
-            moving.values().forEach(bound -> bound.listener().close(Duration.ZERO));
-            moving.clear();
-        } finally {
-            lock.unlock();
-        }
+    private synchronized void closeMoving() {
+        moving.values().forEach(bound -> bound.listener().close(Duration.ZERO));
+        moving.clear();
     }
 
-    private List<Bound> bound() {
-        lock.lock();
-        try {
-            return Stream.concat(standing.stream(), moving.values().stream()).toList();
-        } finally {
-            lock.unlock();
-        }
+    private synchronized List<Bound> bound() {
+        return Stream.concat(standing.stream(), moving.values().stream()).toList();
     }
 
     @Override
@@ -193,12 +181,9 @@ public abstract class ListeningResource implements ResourceType.Resource {
 
     private void giveUp() {
         serving(false);
-        lock.lock();
-        try {
+        synchronized (this) {
             online = false;
             closeMoving();
-        } finally {
-            lock.unlock();
         }
     }
 
