@@ -19,6 +19,7 @@ import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.scheduling.CalendarEdit;
 import org.posthouse.scheduling.CalendarScheduler;
+import org.posthouse.scheduling.Outbox;
 import org.posthouse.scheduling.People;
 import org.posthouse.scheduling.ScheduleInbox;
 import org.posthouse.scheduling.ScheduleTags;
@@ -199,6 +200,11 @@ record DavCall(
         return owner().filter(_ -> path.dialect() == Dialect.CALDAV)
                 .map(owner -> new CalendarEdit(
                         scheduler, collections, change, owner, account().orElseThrow()));
+    }
+
+    /// Returns the outbox in which a change queues an account's notices.
+    Outbox outbox(CollectionChange change, User sender) {
+        return new Outbox(collections, change, sender, now, scheduler.random());
     }
 
     /// Carries out the request once, and within the user's quota.

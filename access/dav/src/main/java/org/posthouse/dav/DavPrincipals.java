@@ -14,7 +14,6 @@ import javax.xml.namespace.QName;
 import org.posthouse.calendars.format.EventTimes;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.DirectoryListing;
-import org.posthouse.scheduling.Outbox;
 import org.posthouse.scheduling.itip.Parts;
 import org.posthouse.scheduling.share.CalendarAccess;
 import org.posthouse.scheduling.share.Grants;
@@ -137,12 +136,7 @@ final class DavPrincipals {
                     call.collections(),
                     Grants.ALL,
                     change,
-                    new Outbox(
-                            call.collections(),
-                            change,
-                            call.account().orElseThrow(),
-                            call.now(),
-                            call.scheduler().random()));
+                    call.outbox(change, call.account().orElseThrow()));
             return 200;
         });
     }

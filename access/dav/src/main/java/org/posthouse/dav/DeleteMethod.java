@@ -7,7 +7,6 @@ import org.posthouse.calendars.StoredItem;
 import org.posthouse.calendars.format.TimeRange;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.scheduling.CalendarEdit;
-import org.posthouse.scheduling.Outbox;
 import org.posthouse.scheduling.ScheduleInbox;
 import org.posthouse.scheduling.share.Grants;
 import org.posthouse.scheduling.share.SharedView;
@@ -30,16 +29,8 @@ final class DeleteMethod {
                     .requirePreconditions(
                             Optional.of(call.writable(collection, 404).tag()));
             change.delete(collection.id());
-            scheduling.ifPresent(owner -> Grants.remove(
-                    call.collections(),
-                    collection.name(),
-                    change,
-                    new Outbox(
-                            call.collections(),
-                            change,
-                            owner,
-                            call.now(),
-                            call.scheduler().random())));
+            scheduling.ifPresent(
+                    owner -> Grants.remove(call.collections(), collection.name(), change, call.outbox(change, owner)));
             return 204;
         });
         scheduling.ifPresent(_ -> SharedView.removeAlarms(call.collections(), collection.id()));

@@ -19,7 +19,6 @@ import org.posthouse.calendars.format.VComponent;
 import org.posthouse.calendars.format.VProperty;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.scheduling.Availability;
-import org.posthouse.scheduling.Outbox;
 import org.posthouse.scheduling.itip.Parts;
 import org.posthouse.scheduling.share.CalendarAccess;
 import org.posthouse.scheduling.share.Grants;
@@ -113,16 +112,7 @@ final class PostMethod {
                         default ->
                             throw new DavException(400, "expected share, publish-calendar or unpublish-calendar");
                     };
-            changed.store(
-                    call.collections(),
-                    path.name(),
-                    change,
-                    new Outbox(
-                            call.collections(),
-                            change,
-                            owner,
-                            call.now(),
-                            call.scheduler().random()));
+            changed.store(call.collections(), path.name(), change, call.outbox(change, owner));
             return 200;
         }));
     }

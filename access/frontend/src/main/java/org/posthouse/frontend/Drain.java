@@ -61,14 +61,14 @@ final class Drain implements AutoCloseable {
 
     private void run() {
         try {
-            while (awaitDrained()) {
+            while (awaitDrained(true)) {
                 log.info("This front end is drained and no longer accepts clients.");
                 actions.shut();
                 if (awaitTime()) {
                     log.info("Disconnecting the remaining clients.");
                     actions.sendAway();
                 }
-                if (!awaitResumed()) {
+                if (!awaitDrained(false)) {
                     return;
                 }
                 log.info("This front end accepts clients again.");
@@ -91,11 +91,13 @@ final class Drain implements AutoCloseable {
         }
     }
 
+    /// Waits until the front end is drained, or until it is resumed.
+    ///
     /// @return false when it is closed
-    private boolean awaitDrained() throws InterruptedException {
+    private boolean awaitDrained(boolean drained) throws InterruptedException {
         lock.lock();
         try {
-            while (seconds == null && !closed) {
+            while ((seconds != null) != drained && !closed) {
                 changed.await();
             }
             return !closed;
@@ -119,18 +121,6 @@ final class Drain implements AutoCloseable {
                 long _ = changed.awaitNanos(left);
             }
             return false;
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private boolean awaitResumed() throws InterruptedException {
-        lock.lock();
-        try {
-            while (seconds != null && !closed) {
-                changed.await();
-            }
-            return !closed;
         } finally {
             lock.unlock();
         }

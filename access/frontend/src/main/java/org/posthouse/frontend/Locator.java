@@ -191,7 +191,7 @@ final class Locator implements AddressBook {
         long until = System.nanoTime() + deadline.toNanos();
         IOException last = new IOException("no link to any node");
         BlockingQueue<Outcome<T>> outcomes = new LinkedBlockingQueue<>();
-        for (Duration longest = attempt; true; longest = min(deadline, longest.multipliedBy(2))) {
+        for (Duration longest = attempt; true; longest = OwnerLogin.shorter(deadline, longest.multipliedBy(2))) {
             List<Link> toAsk = inOrder();
             int underWay = 0;
             for (int next = 0; next < toAsk.size() || underWay > 0; ) {
@@ -199,7 +199,7 @@ final class Locator implements AddressBook {
                 if (!left.isPositive()) {
                     break;
                 }
-                Duration wait = min(left, longest);
+                Duration wait = OwnerLogin.shorter(left, longest);
                 if (next < toAsk.size()) {
                     begin(toAsk.get(next++), wait, question, outcomes);
                     underWay++;
@@ -246,10 +246,6 @@ final class Locator implements AddressBook {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while asking nodes", last);
         }
-    }
-
-    private static Duration min(Duration one, Duration other) {
-        return one.compareTo(other) < 0 ? one : other;
     }
 
     private List<Link> inOrder() {

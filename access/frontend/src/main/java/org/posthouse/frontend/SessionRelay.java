@@ -472,7 +472,7 @@ final class SessionRelay {
                 }
                 Optional<Route> newest = routes.route(home.virtualServer());
                 boolean another = newest.isPresent() && !newest.get().equals(tried);
-                pause = another ? FIRST_PAUSE : shorter(pause.multipliedBy(2), LONGEST_PAUSE);
+                pause = another ? FIRST_PAUSE : OwnerLogin.shorter(pause.multipliedBy(2), LONGEST_PAUSE);
                 tried = newest.orElse(tried);
                 if (another && !moved) {
                     letOthersGoFirst();
@@ -539,10 +539,6 @@ final class SessionRelay {
             notice("Waiting for the server of these mailboxes");
         }
         return true;
-    }
-
-    private static Duration shorter(Duration one, Duration other) {
-        return one.compareTo(other) < 0 ? one : other;
     }
 
     /// Presents the session to an owner.

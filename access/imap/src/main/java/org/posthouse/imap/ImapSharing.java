@@ -33,10 +33,6 @@ final class ImapSharing {
         ImapServer.serveOtherServers(stores, opened);
     }
 
-    ClusterStores stores() {
-        return stores;
-    }
-
     Sharing of(ServiceContext context) {
         HomeServer home = new HomeServer(stores, context.virtualServer());
         Predicate<String> administers =

@@ -326,7 +326,7 @@ class ServerTest {
             client.getOutputStream().write((LOGIN + "\r\na2 IDLE\r\n").getBytes(StandardCharsets.US_ASCII));
             InputStream in = client.getInputStream();
             awaitHeard(in, "+ idling\r\n");
-            server.server().dismiss(server.store(), Duration.ofSeconds(5));
+            server.server().dismiss(Duration.ofSeconds(5));
             assertThat(new String(in.readAllBytes(), StandardCharsets.US_ASCII)).startsWith("* BYE [UNAVAILABLE]");
         }
     }

@@ -254,7 +254,8 @@ public final class MailAccount {
                         .allMatch(mailbox -> accounts.rights(mailbox).has(Rights.LOOKUP | Rights.READ));
     }
 
-    private static void acquire(ReentrantLock lock) {
+    /// Takes the lock of an index, or fails the method if that takes too long.
+    public static void acquire(ReentrantLock lock) {
         try {
             if (lock.tryLock(AccountIndex.WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
                 return;

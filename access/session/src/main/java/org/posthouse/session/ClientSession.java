@@ -24,7 +24,6 @@ public abstract class ClientSession {
     private WireReader in;
     private volatile String user; // also looked at by who reviews sessions
     private long generation; // set before the user
-    private volatile MailStore served; // also looked at by who dismisses
     private volatile MailStore store;
     private String counted; // the user under whose name this connection is counted
     private Login.HandOver handedOver;
@@ -192,8 +191,7 @@ public abstract class ClientSession {
 
     private void begin(Login.Serve serve) throws IOException {
         generation = serve.generation();
-        served = serve.store();
-        store = seenBy(serve.user(), served);
+        store = seenBy(serve.user(), serve.store());
         user = serve.user();
         clock.loggedIn();
         limitSilence();
@@ -202,11 +200,6 @@ public abstract class ClientSession {
     /// The [#store] that the protocol's commands use for a user.
     protected MailStore seenBy(String reader, MailStore common) {
         return common;
-    }
-
-    /// The store as the log-in gave it.
-    final MailStore served() {
-        return served;
     }
 
     /// From here on the owner's process answers.

@@ -12,11 +12,9 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import org.posthouse.link.LinkStream;
 import org.posthouse.link.SessionToken;
 import org.posthouse.link.SessionUpdate;
-import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.wire.Duplex;
 import org.posthouse.wire.TrustedClock;
@@ -312,25 +310,12 @@ public abstract class SessionServer {
         }
     }
 
-    /// Sends those away who are logged in to a virtual server: it is served elsewhere from now on.
-    ///
-    /// @param store the virtual server's
-    /// @param deadline for each client, after which it is cut
-    public void dismiss(MailStore store, Duration deadline) {
-        dismiss(conversation -> conversation.session().served() == store, deadline);
-    }
-
     /// Sends everybody away, logged in or not: the process ends.
     ///
     /// @param deadline for each, after which it is cut
     public void dismiss(Duration deadline) {
         proxied.keySet().forEach(ProxiedSession::end);
-        dismiss(_ -> true, deadline);
-    }
-
-    private void dismiss(Predicate<Conversation> which, Duration deadline) {
-        for (Conversation conversation :
-                sessions.keySet().stream().filter(which).toList()) {
+        for (Conversation conversation : List.copyOf(sessions.keySet())) {
             dismissSoon(conversation, deadline, true, "Mailboxes are served elsewhere now, connect again");
         }
     }

@@ -16,6 +16,7 @@ import org.posthouse.delivery.DeliveryPlan;
 import org.posthouse.delivery.Incident;
 import org.posthouse.delivery.IncidentSink;
 import org.posthouse.delivery.Outgoing;
+import org.posthouse.delivery.Trace;
 import org.posthouse.jobs.Background;
 import org.posthouse.jobs.Parallel;
 import org.posthouse.mail.UidSet;
@@ -47,7 +48,6 @@ public final class Quarantine implements IncidentSink {
 
     private final MailStore store;
     private final Supplier<QuarantineSettings> settings;
-    private final Tracer tracer;
     private final InstantSource clock;
     private final Background background;
     private final Records<Held> held;
@@ -58,14 +58,9 @@ public final class Quarantine implements IncidentSink {
 
     /// @param settings returns the current settings
     public Quarantine(
-            MailStore store,
-            Supplier<QuarantineSettings> settings,
-            Tracer tracer,
-            InstantSource clock,
-            Background background) {
+            MailStore store, Supplier<QuarantineSettings> settings, InstantSource clock, Background background) {
         this.store = store;
         this.settings = settings;
-        this.tracer = tracer;
         this.clock = clock;
         this.background = background;
         this.held = HELD.in(store);
@@ -168,9 +163,10 @@ public final class Quarantine implements IncidentSink {
                             .with(Stream.concat(known.stream(), added.stream()).toList())));
             changes.putAll(besides);
             held.write(changes);
-            tracer.note(
-                    incident,
-                    Tracer.Step.QUARANTINED,
+            Trace.note(
+                    incident.id(),
+                    Trace.Event.QUARANTINED,
+                    incident.sender(),
                     users(added),
                     incident.find().reason());
         }
@@ -220,7 +216,7 @@ public final class Quarantine implements IncidentSink {
                     message.recipients().stream().filter(whom).toList();
             update(message.with(
                     message.recipients().stream().filter(whom.negate()).toList()));
-            trace(message, Tracer.Step.DELETED, users(some), why);
+            trace(message, Trace.Event.DELETED, users(some), why);
             return some.size();
         }
     }
@@ -258,8 +254,8 @@ public final class Quarantine implements IncidentSink {
         return used.bytes() >= settings().bytesMax() || used.messages() >= MESSAGES_MAX;
     }
 
-    void trace(Held message, Tracer.Step step, List<String> users, String text) {
-        tracer.note(message.incident(), step, users, text);
+    void trace(Held message, Trace.Event step, List<String> users, String text) {
+        Trace.note(message.incident().id(), step, message.incident().sender(), users, text);
     }
 
     /// Makes changes side by side, see [Parallel].

@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.posthouse.cluster.MailSettings;
 import org.posthouse.delivery.AddressBook;
-import org.posthouse.delivery.Incident;
 import org.posthouse.delivery.SpoolSpace;
 import org.posthouse.delivery.Trace;
 import org.posthouse.delivery.engines.ContentScanners;
@@ -65,15 +64,7 @@ public final class Quarantines implements Feature {
         return opened.computeIfAbsent(
                 store,
                 _ -> new Quarantine(
-                        store,
-                        () -> Site.settings(node.image().settings()),
-                        Quarantines::trace,
-                        node.clock(),
-                        node.background()));
-    }
-
-    private static void trace(Incident message, Tracer.Step step, List<String> recipients, String text) {
-        Trace.note(message.id(), Trace.Event.valueOf(step.name()), message.sender(), recipients, text);
+                        store, () -> Site.settings(node.image().settings()), node.clock(), node.background()));
     }
 
     @Override

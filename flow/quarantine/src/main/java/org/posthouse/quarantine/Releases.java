@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.posthouse.delivery.DeliveryIds;
 import org.posthouse.delivery.Incident;
 import org.posthouse.delivery.SentCopies;
+import org.posthouse.delivery.Trace;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
@@ -55,7 +56,7 @@ record Releases(Quarantine quarantine, Mailer mailer) {
             quarantine.update(message.with(message.recipients().stream()
                     .map(each -> released.contains(each) ? each.asReleased() : each)
                     .toList()));
-            quarantine.trace(message, Tracer.Step.RELEASED, Quarantine.users(some), "from quarantine, by " + by);
+            quarantine.trace(message, Trace.Event.RELEASED, Quarantine.users(some), "from quarantine, by " + by);
             if (taken) {
                 quarantine.inParallel(some.stream(), each -> quarantine.execute(new Action.Forget(session(each))));
             }
@@ -66,7 +67,7 @@ record Releases(Quarantine quarantine, Mailer mailer) {
     /// Sends a copy to another address, with the empty sender. Its recipients still wait.
     int copy(Held message, String address, String by) {
         send(message, "", mailer.recipients(address), Attributes.NONE);
-        quarantine.trace(message, Tracer.Step.RELEASED, List.of(address), "a copy from quarantine, by " + by);
+        quarantine.trace(message, Trace.Event.RELEASED, List.of(address), "a copy from quarantine, by " + by);
         return 1;
     }
 

@@ -120,7 +120,7 @@ abstract class QuarantineFixture implements AddressBook, VirusScanner {
                         throw e.getCause();
                     }
                 });
-        quarantine = new Quarantine(losing, () -> settings, Tracer.NONE, clock, Background.system());
+        quarantine = new Quarantine(losing, () -> settings, clock, Background.system());
         control = new QuarantineControl(quarantine, site(), this);
     }
 

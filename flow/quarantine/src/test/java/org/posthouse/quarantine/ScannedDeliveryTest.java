@@ -147,8 +147,7 @@ class ScannedDeliveryTest {
     void begin(@TempDir Path folder) throws IOException {
         group = new StorageGroup(folder.resolve("vs1"), MEMORY, StoreSettings.defaults(), new Gate("n1.1"));
         store = StoreService.openAlone(group, new LocalLog(group));
-        quarantine = new Quarantine(
-                store, () -> QuarantineSettings.QUIET, Tracer.NONE, InstantSource.system(), Background.system());
+        quarantine = new Quarantine(store, () -> QuarantineSettings.QUIET, InstantSource.system(), Background.system());
         spools = new SpoolSpace(folder.resolve("spool"), SpoolSpace.Limits.DEFAULT);
         var _ = engine.start(Background.system(), _ -> {});
         apply(new Event.DomainAdded(new DirectoryImage.Domain("example.org")));

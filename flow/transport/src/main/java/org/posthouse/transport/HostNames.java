@@ -114,10 +114,6 @@ public final class HostNames {
 
     /// The one address that a text is; empty for a name, and for "all of this machine's".
     public static Optional<InetAddress> address(String text) {
-        try {
-            return Optional.of(InetAddress.ofLiteral(text)).filter(address -> !address.isAnyLocalAddress());
-        } catch (IllegalArgumentException _) {
-            return Optional.empty();
-        }
+        return MxRoute.literal(text).filter(address -> !address.isAnyLocalAddress());
     }
 }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.posthouse.directory.PasswordVerifier;
 import org.posthouse.feature.Feature;
 import org.posthouse.feature.LocalNode;
@@ -67,15 +66,15 @@ public final class NodeImports implements Feature {
 
     /// @param hasSessions whether this node serves a user by IMAP or POP3
     public NodeImports(LocalNode node, Secrets secrets, PasswordVerifier hashes, Predicate<String> hasSessions) {
-        Supplier<RemoteSecrets> passwords = () -> new RemoteSecrets(
+        var passwords = new RemoteSecrets(
                 node,
                 secret -> secrets.seal(Keyring.Purpose.IMPORT, secret),
                 stored -> secrets.open(Keyring.Purpose.IMPORT, stored),
                 node.clock());
-        this.logins = new RemoteLogins(node, passwords.get(), hashes);
+        this.logins = new RemoteLogins(node, passwords, hashes);
         this.jobs = new ImportJobs(
                 node,
-                passwords.get(),
+                passwords,
                 hasSessions,
                 node.clock().stamps(),
                 node.background().jobRunner("import"));

@@ -53,6 +53,13 @@ public sealed interface Action<R> {
     record Likeness(List<UUID> keys, List<String> apart, long keptMillis) {
         /// Nothing is noted or known again.
         public static final Likeness NONE = new Likeness(List.of(), List.of(), 0);
+
+        /// Returns the likeness for some of the recipients, given by their positions.
+        public Likeness only(List<Integer> recipients) {
+            return keys.isEmpty()
+                    ? this
+                    : new Likeness(recipients.stream().map(keys::get).toList(), apart, keptMillis);
+        }
     }
 
     /// Clients have heard the answers to deliveries: what is like them from now on is no repeat.

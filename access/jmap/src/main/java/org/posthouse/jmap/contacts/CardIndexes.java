@@ -8,11 +8,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import org.posthouse.calendars.ContactHistory;
-import org.posthouse.jmap.index.AccountIndex;
+import org.posthouse.jmap.MailAccount;
 import org.posthouse.jmap.jscontact.JsContact;
 import org.posthouse.jmap.protocol.MethodException;
 
@@ -61,7 +60,7 @@ final class CardIndexes {
 
         Found query(
                 ContactAccount account, String query, Predicate<IndexedCard> filter, Comparator<IndexedCard> order) {
-            acquire();
+            MailAccount.acquire(lock);
             try {
                 if (catchUp(account) || !query.equals(lastQuery)) {
                     lastIds = cards.values().stream()
@@ -75,17 +74,6 @@ final class CardIndexes {
             } finally {
                 lock.unlock();
             }
-        }
-
-        private void acquire() {
-            try {
-                if (lock.tryLock(AccountIndex.WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
-                    return;
-                }
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-            }
-            throw new MethodException("serverUnavailable", "the account is busy with other requests; try again");
         }
 
         /// @return whether a card has changed

@@ -1,8 +1,6 @@
 package org.posthouse.jmap.index;
 
 import java.util.List;
-import org.posthouse.jmap.mime.BodyPart;
-import org.posthouse.jmap.protocol.Ids;
 import org.posthouse.mail.Flags;
 
 /// An email (RFC 8621 section 4) and where it is stored. Messages with `\Deleted` don't count (section 4.1.1).
@@ -18,10 +16,5 @@ public record Email(String id, String threadId, long receivedAt, long size, Flag
     /// A body with its bytes.
     public long bodyId() {
         return copies.getFirst().bodyId();
-    }
-
-    /// Returns the id by which one of the email's parts is downloaded.
-    public String blobId(BodyPart part) {
-        return Ids.blob(Ids.blob(id), part.partId());
     }
 }

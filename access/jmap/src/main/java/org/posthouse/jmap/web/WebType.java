@@ -15,8 +15,8 @@ import org.posthouse.cluster.ResourceTypeFacts;
 import org.posthouse.cluster.Setting;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.WebResource;
-import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.dav.Dav;
+import org.posthouse.delivery.Quotas;
 import org.posthouse.dns.MailDns;
 import org.posthouse.feature.Feature;
 import org.posthouse.feature.LocalNode;
@@ -80,6 +80,7 @@ public final class WebType implements Feature, ResourceType<ServiceContext>, Jma
             List.of(OUTSIDE_IMAGES));
 
     private final LocalNode node;
+    private final Quotas quotas;
     private final ClientAccess access;
     private final ImapType imap;
     private final WebSending sending;
@@ -108,6 +109,7 @@ public final class WebType implements Feature, ResourceType<ServiceContext>, Jma
             MailDns dns,
             Supplier<List<MailRoutes>> more) {
         this.node = node;
+        this.quotas = Quotas.in(node::image);
         this.access = access;
         this.imap = imap;
         this.sending = sending;
@@ -115,7 +117,7 @@ public final class WebType implements Feature, ResourceType<ServiceContext>, Jma
         scheduler = CalendarCluster.scheduler(node, stores, new OutgoingInvitations(server -> sending.of(server)
                 .submitter()
                 .get()));
-        dav = new Dav(this::quota, scheduler);
+        dav = new Dav(quotas::bytesMax, scheduler);
         colleagues = new Colleagues(
                 () -> node.image().directory(), () -> node.image().settings().get(MailSettings.DIRECTORY_SEARCH));
         service = new JmapService(this, browsers.webmail(), more);
@@ -182,7 +184,7 @@ public final class WebType implements Feature, ResourceType<ServiceContext>, Jma
     private void loadEngine() {
         Writing writing =
                 new Writing(new Sending(List::of, Optional::empty), node.clock().stamps());
-        try (Jmap jmap = JmapMethods.engine(this::quota, Optional::empty, writing)) {
+        try (Jmap jmap = JmapMethods.engine(quotas::bytesMax, Optional::empty, writing)) {
             jmap.add(JmapContacts.of(writing.blobs(), node::image));
         }
     }
@@ -207,12 +209,6 @@ public final class WebType implements Feature, ResourceType<ServiceContext>, Jma
         if (heir && !warm.getAndSet(true)) {
             JmapRehearsal.start(node, service);
         }
-    }
-
-    private long quota(String user) {
-        DirectoryImage directory = node.image().directory();
-        DirectoryImage.User known = directory.users().get(directory.currentAddress(user));
-        return known == null ? 0 : known.quotaBytes();
     }
 
     private SizeLimits sizes() {
@@ -241,7 +237,7 @@ public final class WebType implements Feature, ResourceType<ServiceContext>, Jma
                     sending.of(name), node.clock().stamps(), () -> node.image().featureLevel());
             writing.blobs().sizes(WebType.this::sizes);
             jmap = JmapMethods.engine(
-                    WebType.this::quota,
+                    quotas::bytesMax,
                     () -> imap.texts(name),
                     writing,
                     EmailIndexes.SHARED,

@@ -194,7 +194,7 @@ final class ScannedDelivery implements Delivery {
                 .collect(Collectors.groupingBy(treatments::get, LinkedHashMap::new, Collectors.toList()));
         // First, so that nobody gets a message that a full quarantine defers.
         for (var group : groups.entrySet()) {
-            record(head.only(group.getValue()), only(likeness, group.getValue()), editor, group.getKey());
+            record(head.only(group.getValue()), likeness.only(group.getValue()), editor, group.getKey());
         }
         groups.keySet().removeIf(treatment -> treatment.action() == QUARANTINE);
         List<Integer> passed =
@@ -212,7 +212,7 @@ final class ScannedDelivery implements Delivery {
                     some.with(
                             head.deliveryId() + (renamed ? "." + queued : ""),
                             treated(some.attributes(), treatment, decided.edits())),
-                    renamed ? Action.Likeness.NONE : only(likeness, group.getValue()),
+                    renamed ? Action.Likeness.NONE : likeness.only(group.getValue()),
                     editor.treated(treatment, scanner.policies().tag(treatment.kind()), head.deliveryId()),
                     journaled ? archives(head.only(passed)) : List.of());
             if (!(outcome instanceof Outcome.Answered(Answer answer) && answer.positive())) {
@@ -220,12 +220,6 @@ final class ScannedDelivery implements Delivery {
             }
         }
         return StoreDelivery.accepted(head);
-    }
-
-    private static Action.Likeness only(Action.Likeness all, List<Integer> recipients) {
-        return all.keys().isEmpty()
-                ? all
-                : new Action.Likeness(recipients.stream().map(all.keys()::get).toList(), all.apart(), all.keptMillis());
     }
 
     private static Attributes treated(Attributes attributes, Treatment treatment, List<HeaderChange> edits) {

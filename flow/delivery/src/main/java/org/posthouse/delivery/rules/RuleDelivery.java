@@ -125,7 +125,7 @@ final class RuleDelivery {
         for (int i = 0; i < addressees.size(); i++) {
             Addressee each = addressees.get(i);
             if (each.recorded) {
-                new RuleActions(each.recipient, each.decision).commit(only(likeness, List.of(i)));
+                new RuleActions(each.recipient, each.decision).commit(likeness.only(List.of(i)));
             }
             if (wantsOutOfOffice(each.decision)) {
                 answering.add(each.user);
@@ -220,13 +220,7 @@ final class RuleDelivery {
         IntStream.range(0, head.onward().size()).forEach(i -> keys.add(addressees.size() + i));
         if (!keys.isEmpty()) {
             var plan = new DeliveryPlan(key, head.sender(), targets, head.onward(), head.attributes(), head.stamp());
-            Trace.delivered(plan, plan.commit(store, rules.outgoing, body, only(likeness, keys)), causes::get);
+            Trace.delivered(plan, plan.commit(store, rules.outgoing, body, likeness.only(keys)), causes::get);
         }
-    }
-
-    private static Action.Likeness only(Action.Likeness all, List<Integer> recipients) {
-        return all.keys().isEmpty()
-                ? all
-                : new Action.Likeness(recipients.stream().map(all.keys()::get).toList(), all.apart(), all.keptMillis());
     }
 }
