@@ -11,7 +11,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.posthouse.jobs.Background;
 import org.posthouse.mailstore.apply.Expiry;
 import org.posthouse.mailstore.derived.Summarizer;
 import org.posthouse.mailstore.index.Keys;
