@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.posthouse.calls.Calls;
 import org.posthouse.calls.OwnerUnavailableException;
+import org.posthouse.cluster.ClusterImage;
 import org.posthouse.feature.Feature;
 import org.posthouse.feature.LocalNode;
 import org.posthouse.feature.OwnerCalls;
@@ -24,6 +25,7 @@ public record ScriptCalls(LocalNode node) implements Feature {
     static final LinkCall<Request, Reply> CALL = LinkCall.of(
                     "sieve-scripts", RequestCodec.body(Codec.json(Request.class)), new ReplyCodec())
             .from(LinkServices::nodesAndFullOperators)
+            .sinceLevel(ClusterImage.RULES_LEVEL)
             .toUser(Request::user);
 
     public enum Verb {

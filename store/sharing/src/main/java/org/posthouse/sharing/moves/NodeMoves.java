@@ -32,6 +32,7 @@ public final class NodeMoves implements Feature {
                             sent -> new RequestCodec.Encoded(Map.of(), sent.request),
                             (head, body) -> new Sent(head.field(Calls.SERVER), body)),
                     Codec.BYTES)
+            .sinceLevel(ClusterImage.ORGANISATION_LEVEL)
             .toServer(Sent::server)
             .within(Duration.ofSeconds(8));
 
