@@ -14,7 +14,7 @@ import org.posthouse.link.LinkStream;
 import org.posthouse.link.Opening;
 import org.posthouse.link.RemoteException;
 
-/// Declares a call, as a constant in its feature's module (docs/design/calls.md). The name and both codecs are a
+/// Declares a call, as a constant in its feature's module (docs/design/features.md). The name and both codecs are a
 /// protocol between releases.
 ///
 /// @param callers decides by a peer's name whether it may make the call
