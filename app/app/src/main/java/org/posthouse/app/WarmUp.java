@@ -14,6 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.coordinator.Displaced;
 import org.posthouse.directory.PasswordVerifier;
 import org.posthouse.imap.ImapLimits;
 import org.posthouse.imap.ImapServer;
@@ -76,9 +77,11 @@ public final class WarmUp {
         }
     }
 
+    /// A node that is to get a virtual server back does not count as an heir: catching up comes first.
     private static boolean isHeir(NodeSetup setup, ClusterImage image) {
-        return image.virtualServers().values().stream()
-                .anyMatch(server -> server.permission().heir().equals(Optional.of(setup.name())));
+        return Displaced.all(image).stream().noneMatch(each -> each.node().equals(setup.name()))
+                && image.virtualServers().values().stream()
+                        .anyMatch(server -> server.permission().heir().equals(Optional.of(setup.name())));
     }
 
     private static long owned(NodeSetup setup, ClusterImage image) {

@@ -10,11 +10,11 @@ import org.posthouse.cluster.change.UpdateRegistry.Write;
 /// A virtual server that had to leave a node, until it is settled whether it goes back. Kept in the registry.
 ///
 /// @param drained whether the node was drained; else it was lost
-record Displaced(String virtualServer, String node, boolean drained) {
+public record Displaced(String virtualServer, String node, boolean drained) {
     private static final String TABLE = "displaced";
     private static final String DRAINED = "drained";
 
-    static List<Displaced> all(ClusterImage image) {
+    public static List<Displaced> all(ClusterImage image) {
         return image.registry().table(TABLE).keySet().stream()
                 .flatMap(name -> of(image, name).stream())
                 .toList();

@@ -156,7 +156,13 @@ public final class SizeBench implements Callable<Integer> {
     private void measureReboots(Scale scale) throws IOException {
         Path folder = Files.createTempDirectory(parent, "posthouse-size");
         report.say("%s: starting four nodes in %s", scale, folder);
-        MachineSize size = new MachineSize(SizeCluster.JAVA_OPTIONS, 0, false);
+        String options = SizeCluster.JAVA_OPTIONS;
+        if (Runtime.getRuntime().availableProcessors() <= SizeReboots.NODES) {
+            // The optimising compilers of all machines would fill this host for minutes, and be what is measured.
+            options += " -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m";
+            report.say("fewer processors than machines: as in a sample cluster, only the C1 compiler is used");
+        }
+        MachineSize size = new MachineSize(options, 0, false);
         try (MachineCluster machines =
                 MachineCluster.start(folder, SizeReboots.NODES, SizeReboots.VIRTUAL_SERVERS, 1, Set.of(), size)) {
             machines.keep();
