@@ -138,7 +138,15 @@ final class SimCoordinator {
             settled.accept(Leadership.Outcome.UNKNOWN);
         } else {
             node.after(CoordinatorMachine.Propose.MILLIS_MAX, () -> settled.accept(Leadership.Outcome.UNKNOWN));
-            member.leading().propose(new RaftEntry.Decided(spoiled.change()), settled);
+            Runnable append = () -> Optional.ofNullable(member.leading())
+                    .ifPresent(leading -> leading.propose(new RaftEntry.Decided(spoiled.change()), settled));
+            if (decided.image().version() == world.lateVersion) {
+                // By then the coordinator has decided again, so this change is stale.
+                world.lateVersion = -1;
+                node.after(CoordinatorMachine.Propose.MILLIS_MAX + 500, append);
+            } else {
+                append.run();
+            }
         }
     }
 

@@ -53,10 +53,14 @@ final class World {
     private final Set<Mistake> mistakes;
     private long numbers;
 
+    /// The image version whose next proposal reaches the log only after its deadline; -1 for none, or once it has.
+    long lateVersion;
+
     /// @param mistakes to be made on purpose
     World(long seed, Size size, Set<Mistake> mistakes, Story story) {
         this.random = new SplittableRandom(seed);
         this.mistakes = mistakes;
+        this.lateVersion = seed % 16 == 8 ? 8 + seed / 16 % 16 : -1;
         this.story = story;
         story.clock(time);
         network = new Network(this);

@@ -47,6 +47,7 @@ class SimulationTest {
                         "hung disks",
                         "full disks",
                         "cold starts",
+                        "stale changes refused",
                         "failovers and moves",
                         "writes acknowledged",
                         "reads answered by a deposed owner",
@@ -71,26 +72,26 @@ class SimulationTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         OPENS_UNPERMITTED         | OPENED_BY_PERMISSION           | ANY     | 48  | 24
-        OPENS_WITHOUT_LEADING     | NO_STALE_READ                  | ANY     | 240 | 128
-        KEEPS_HEARTBEAT_AGES      | NOBODY_ACCUSED_FALSELY         | ANY     | 120 | 33
+        OPENS_WITHOUT_LEADING     | NO_STALE_READ                  | ANY     | 240 | 70
+        KEEPS_HEARTBEAT_AGES      | NOBODY_ACCUSED_FALSELY         | ANY     | 120 | 63
         READS_WITHOUT_ASKING      | NO_STALE_READ                  | ANY     | 240 | 169
         EPOCH_IGNORED             | NO_WRITE_BY_A_DEPOSED_OWNER    | ANY     | 96  | 25
         ACKNOWLEDGES_UNCOMMITTED  | NO_ACKNOWLEDGED_WRITE_LOST     | ANY     | 24  | 12
         ANSWERS_BEFORE_FORCED     | COMMITTED_IS_ON_A_MAJORITY     | ANY     | 24  | 12
-        COUNTS_ITSELF_UNFORCED    | COMMITTED_IS_ON_A_MAJORITY     | ANY     | 48  | 14
-        TELLS_UNCOMMITTED_MEMBERS | SURVIVES_AS_SAID               | ANY     | 240 | 178
+        COUNTS_ITSELF_UNFORCED    | COMMITTED_IS_ON_A_MAJORITY     | ANY     | 48  | 29
+        TELLS_UNCOMMITTED_MEMBERS | SURVIVES_AS_SAID               | ANY     | 240 | 90
         HEIR_WITHOUT_ROOM         | HEIR_HAS_ROOM                  | ANY     | 24  | 6
-        FAILS_BACK_UNASKED        | NOTHING_GOES_BACK_UNASKED      | ANY     | 24  | 6
+        FAILS_BACK_UNASKED        | NOTHING_GOES_BACK_UNASKED      | ANY     | 24  | 7
         WITHDRAWS_ONE_VOTE        | ODD_VOTES                      | ANY     | 24  | 12
         OVERLOOKS_OPENS           | REPLAY                         | ANY     | 24  | 12
-        DECIDES_BY_CHANCE         | REPLAY                         | ANY     | 96  | 36
-        APPLIES_STALE_CHANGES     | SAME_IMAGE_AT_THE_SAME_VERSION | ANY     | 240 | 64
+        DECIDES_BY_CHANCE         | REPLAY                         | ANY     | 96  | 26
+        APPLIES_STALE_CHANGES     | SAME_IMAGE_AT_THE_SAME_VERSION | ANY     | 240 | 8
         WITNESS_PURGES_EARLY      | WITNESS_KEEPS_WHAT_IS_NEEDED   | WITNESS | 30  | 22
-        WITNESS_GIVES_SNAPSHOT    | LOGS_AGREE                     | WITNESS | 140 | 246
+        WITNESS_GIVES_SNAPSHOT    | LOGS_AGREE                     | WITNESS | 140 | 295
         EMPTIED_VOTE_COSTS_REPLICA | ONLINE_WHEN_ALLOWED         | THREE   | 100 | 44
         HOLDER_IGNORES_SUSPENSION | ONE_HOLDER_AT_A_TIME           | SHARED  | 70  | 66
         ANSWERS_WITHOUT_HOLDING   | SEALED_AWAY_ANSWERS_NOTHING    | SHARED  | 70  | 89
-        TAKER_TRUSTS_ITS_LOCK     | ONE_HOLDER_AT_A_TIME           | SHARED  | 140 | 213
+        TAKER_TRUSTS_ITS_LOCK     | ONE_HOLDER_AT_A_TIME           | SHARED  | 140 | 313
         """)
     void everyMistakeMadeOnPurposeIsNoticed(Mistake mistake, Invariant by, With with, int seedsMax, long likely) {
         List<Long> seeds = LongStream.iterate(0, seed -> seed + 1)
