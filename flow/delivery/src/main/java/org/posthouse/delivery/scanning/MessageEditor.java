@@ -90,7 +90,7 @@ public final class MessageEditor {
                         .toList());
     }
 
-    /// As its recipients get it.
+    /// Returns the message as its recipients get it.
     public Body treated(Treatment treatment, String tag, String id) {
         if (treatment.outcome().isEmpty()) {
             return message;

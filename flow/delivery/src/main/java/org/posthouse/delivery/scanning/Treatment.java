@@ -55,7 +55,7 @@ public record Treatment(ScanAction action, List<Integer> removed, String kind, S
         return new Treatment(other, List.of(), kind, label, reason + "; " + why);
     }
 
-    /// As if nothing had been found.
+    /// Returns the treatment of a message in which nothing was found.
     Treatment excused(String why) {
         return new Treatment(ScanAction.ACCEPT, List.of(), kind, "", reason + "; " + why);
     }
