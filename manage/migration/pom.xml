@@ -9,6 +9,7 @@
     <dependency><groupId>org.posthouse</groupId><artifactId>feature</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>managesieve</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>calendars</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>scheduling</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>delivery</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>sieve</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>jobs</artifactId></dependency>

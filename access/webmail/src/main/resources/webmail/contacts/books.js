@@ -4,26 +4,33 @@ import '../rest.js';
 import {download, importFile} from '../collection-files.js';
 import {buttons, confirmed, dialog, form} from '../dialogs.js';
 import {field, h} from '../dom.js';
-import {Refusal, call, ownAccount} from '../jmap.js';
+import {Refusal, call, ownAccount, session} from '../jmap.js';
 import {menu} from '../list-menus.js';
 import {goInSection, loadWords} from '../sections.js';
 import {t} from '../words.js';
+import {SHARED} from './cards.js';
 
 /** @typedef {{id: string, name: string, isDefault: boolean, sortOrder: number}} Book */
 
 /** @type {Book[]} the default one first */
 export let books = [];
 
+/** @type {Book[]} those that colleagues share, which are read-only here */
+export let sharedBooks = [];
+
 /** Fires 'change' after this page has changed something. */
 export const contactEvents = new EventTarget();
 
 /** Resolves to the state of the cards. */
 export async function loadBooks() {
-  const [{list}, {state}] = await call(ownAccount(), ['AddressBook/get', {}], ['ContactCard/get', {ids: []}]);
+  /** @param {string} accountId */
+  const load = accountId => call(accountId, ['AddressBook/get', {}], ['ContactCard/get', {ids: []}]);
+  const [[{list}, {state}], shared] = await Promise.all([load(ownAccount()), session.accounts[SHARED] && load(SHARED)]);
+  sharedBooks = /** @type {Book[]} */ (shared?.[0].list ?? []).sort((a, b) => a.name.localeCompare(b.name));
   books = /** @type {Book[]} */ (list)
     .map(book => book.isDefault && book.name === 'Contacts' ? {...book, name: t('contacts.firstBook')} : book)
     .sort((a, b) => +b.isDefault - +a.isDefault || a.sortOrder - b.sortOrder || a.name.localeCompare(b.name));
-  return /** @type {string} */ (state);
+  return `${state} ${shared?.[1].state}`;
 }
 
 /**

@@ -8,6 +8,7 @@ import {CONTACTS, call, ownAccount, resultOf, session} from '../jmap.js';
 /** @typedef {Person & {words: string, members?: Person[]}} Recipient a group has members, and no address */
 
 export const DIRECTORY = 'directory';
+export const SHARED = 'shared-contacts';
 export const BRIEF = ['uid', 'kind', 'name', 'nicknames', 'organizations', 'emails', 'phones', 'media', 'members'];
 
 const NAME_ORDER = ['title', 'given', 'given2', 'surname', 'surname2', 'generation', 'credential'];
@@ -73,7 +74,7 @@ export async function membersOf(group) {
   /** @type {Map<string, Card>} */
   const found = new Map(uids.filter(uid => /^mailto:/i.test(uid))
     .map(uid => [uid, {uid, emails: {only: {address: uid.slice('mailto:'.length)}}}]));
-  for (const accountId of contactAccounts()) {
+  for (const accountId of group.accountId === SHARED ? [SHARED, ...contactAccounts()] : contactAccounts()) {
     const missing = uids.filter(uid => !found.has(uid));
     for (let at = 0; at < missing.length; at += UIDS_PER_QUERY) {
       const conditions = missing.slice(at, at + UIDS_PER_QUERY).map(uid => ({uid}));
@@ -103,7 +104,7 @@ export async function recipientsOf(card, seen = new Set()) {
 }
 
 /**
- * The reader's contacts and groups that may complete a text: one entry for each address, and one for each group.
+ * The own and shared contacts that may complete a text: one entry for each address, and one for each group.
  * @param {string} text
  * @returns {Promise<Recipient[]>}
  */
@@ -112,7 +113,9 @@ export async function findRecipients(text) {
   if (!words || !contactsOffered()) return [];
   const conditions = words.map(word =>
     ({operator: 'OR', conditions: ['name', 'nickname', 'organization', 'email'].map(key => ({[key]: word}))}));
-  const {cards} = await findCards(ownAccount(), {filter: {operator: 'AND', conditions}, limit: COMPLETIONS_READ});
+  const query = {filter: {operator: 'AND', conditions}, limit: COMPLETIONS_READ};
+  const accounts = [ownAccount(), SHARED].filter(id => session.accounts[id]);
+  const cards = (await Promise.all(accounts.map(id => findCards(id, query)))).flatMap(found => found.cards);
   const groups = await Promise.all(cards.filter(card => card.kind === 'group').slice(0, GROUPS_EXPANDED)
     .map(async group => ({name: cardName(group), email: '', words: '', members: await recipientsOf(group)})));
   return [

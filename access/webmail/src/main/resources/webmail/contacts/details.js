@@ -8,7 +8,7 @@ import {call, ownAccount} from '../jmap.js';
 import {link} from '../route.js';
 import {goInSection, sectionKeys} from '../sections.js';
 import {locale, t} from '../words.js';
-import {books, change} from './books.js';
+import {books, change, sharedBooks} from './books.js';
 import {DIRECTORY, addressesOf, entries, findCards, membersOf, recipientsOf} from './cards.js';
 import {editContact} from './editor.js';
 import {editGroup} from './group-editor.js';
@@ -43,7 +43,7 @@ export const actions = {
   },
   async copy() {
     const create = {new: {id: shown?.id, addressBookIds: {[books[0].id]: true}}};
-    await change('ContactCard/copy', {fromAccountId: DIRECTORY, create});
+    await change('ContactCard/copy', {fromAccountId: shown?.accountId, create});
     toast(t('contacts.added'));
   },
 };
@@ -157,7 +157,7 @@ function facts(card, groups) {
     fact(t('contacts.keywords'), card.keywords ? [Object.keys(card.keywords).join(', ')] : []),
     fact(t('contacts.groups'), groups.map(group => h('a', {href: linkTo(group)}, shownName(group)))),
     fact(t('contacts.book'), card.accountId === DIRECTORY ? [t('contacts.directory')]
-      : books.filter(book => card.addressBookIds[book.id]).map(book => book.name)));
+      : [...books, ...sharedBooks].filter(book => card.addressBookIds[book.id]).map(book => book.name)));
 }
 
 /** @param {Card[]} members */

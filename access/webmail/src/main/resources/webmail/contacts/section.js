@@ -8,8 +8,8 @@ import {quietly} from '../push.js';
 import {link, route} from '../route.js';
 import {goInSection, sectionKeys} from '../sections.js';
 import {t} from '../words.js';
-import {bookMenu, books, contactEvents, deleteBook, loadBooks, nameBook} from './books.js';
-import {DIRECTORY, contactAccounts, contactsOffered} from './cards.js';
+import {bookMenu, books, contactEvents, deleteBook, loadBooks, nameBook, sharedBooks} from './books.js';
+import {DIRECTORY, SHARED, contactAccounts, contactsOffered} from './cards.js';
 import {actions, details, showCard} from './details.js';
 import {editContact} from './editor.js';
 import {editGroup} from './group-editor.js';
@@ -61,7 +61,8 @@ export const shortcuts = [
 
 /** @param {string | undefined} id of a card that was saved */
 function open(id) {
-  if (id) goInSection({card: id, account: ownAccount(), ...sectionKeys().book === DIRECTORY && {book: ''}});
+  const foreign = [DIRECTORY, ...sharedBooks.map(book => book.id)].includes(sectionKeys().book);
+  if (id) goInSection({card: id, account: ownAccount(), ...foreign && {book: ''}});
 }
 
 async function create() {
@@ -94,9 +95,10 @@ async function refresh() {
 async function drawAll() {
   const {book = '', q = '', card = '', account} = sectionKeys();
   const chosen = books.find(each => each.id === book);
-  const accountId = book === DIRECTORY && contactAccounts().includes(book) ? book : ownAccount();
+  const shared = sharedBooks.find(each => each.id === book);
+  const accountId = shared ? SHARED : book === DIRECTORY && contactAccounts().includes(book) ? book : ownAccount();
   drawSide(book);
-  title.textContent = chosen?.name
+  title.textContent = (chosen ?? shared)?.name
     ?? (accountId === DIRECTORY ? t('contacts.directory') : book === GROUPS ? t('contacts.groups') : t('contacts.all'));
   const current = () => /** @type {import('./books.js').Book} */ (books.find(each => each.id === sectionKeys().book));
   fill(bookTools,
@@ -111,7 +113,9 @@ async function drawAll() {
   panes.dataset.card = card;
   draw();
   if (closed && !document.activeElement?.closest('input, dialog, .sidebar')) focusCard(closed);
-  const filter = {inAddressBook: chosen?.id, kind: book === GROUPS ? 'group' : undefined, text: q.trim() || undefined};
+  const filter = {
+    inAddressBook: (chosen ?? shared)?.id, kind: book === GROUPS ? 'group' : undefined, text: q.trim() || undefined,
+  };
   const empty = filter.text ? t('contacts.noMatch') : book === GROUPS ? t('contacts.noGroups') : t('contacts.none');
   await Promise.all([
     unlessLoaded('list', [accountId, filter], () => showRows(accountId, filter, empty)),
@@ -147,5 +151,6 @@ function drawSide(chosen) {
     h('ul', entry(GROUPS, 'public', t('contacts.allGroups'))),
     h('div.group', h('span', t('contacts.books')),
       iconButton('plus', t('contacts.newBook'), {onclick: () => nameBook()})),
-    h('ul', books.map(book => entry(book.id, 'folder', book.name))));
+    h('ul', books.map(book => entry(book.id, 'folder', book.name)),
+      sharedBooks.map(book => entry(book.id, 'public', book.name))));
 }

@@ -31,10 +31,11 @@ public final class Dav {
 
     private final ToLongFunction<String> quotas;
     private final CalendarScheduler scheduler;
-    private final DirectoryBooks directory = new DirectoryBooks();
+    private final DirectoryBooks directory;
 
     /// @param quotas of users, in bytes; 0 for none
-    public Dav(ToLongFunction<String> quotas, CalendarScheduler scheduler) {
+    public Dav(ToLongFunction<String> quotas, CalendarScheduler scheduler, DirectoryBooks directory) {
+        this.directory = directory;
         this.quotas = quotas;
         this.scheduler = scheduler;
         new GuestAnswers(scheduler, this::answerGuest).register();

@@ -83,9 +83,17 @@ final class QueryFilter {
             return Optional.of(listed);
         }
         // A client can ignore an item too many, but cannot show one that it lacks.
-        return ItemBudget.attempt(() -> budget.next(listed.summary().bytes(), () -> listed.loaded()
-                        .filter(item ->
-                                isSurelyInRange(item) || matches(item.text().orElseThrow()))))
+        return ItemBudget.attempt(() -> budget.next(
+                        listed.summary().bytes(),
+                        () -> listed.parent().path().isDirectory()
+                                ? listed.parent()
+                                        .items()
+                                        .searchable(listed.path().name())
+                                        .filter(card -> matches(card.text()))
+                                        .map(_ -> listed)
+                                : listed.loaded()
+                                        .filter(item -> isSurelyInRange(item)
+                                                || matches(item.text().orElseThrow()))))
                 .orElse(Optional.of(listed));
     }
 

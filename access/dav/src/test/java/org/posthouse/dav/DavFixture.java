@@ -18,9 +18,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.calendars.DirectoryBooks;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Registry;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.directory.Photos;
 import org.posthouse.jobs.Background;
 import org.posthouse.mailstore.Gate;
 import org.posthouse.mailstore.StorageGroup;
@@ -66,7 +68,8 @@ abstract class DavFixture {
                     null,
                     () -> now,
                     Background.system(),
-                    new SecureRandom()));
+                    new SecureRandom()),
+            new DirectoryBooks(Photos.NONE));
 
     @BeforeAll
     static void open(@TempDir Path folder) throws IOException {

@@ -27,8 +27,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.calendars.DirectoryBooks;
 import org.posthouse.calendars.format.CalendarItems;
 import org.posthouse.calendars.format.VComponent;
+import org.posthouse.cluster.directory.Photos;
 import org.posthouse.http.HttpServer;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.index.ByteReader;
@@ -248,7 +250,7 @@ class LargeAnswersTest extends OfficeFixture {
         publish(3);
         Runnable failOver = () -> {
             var _ = new CalendarLinks(scheduler, new CachePool(0));
-            var _ = new Dav(_ -> 0, scheduler);
+            var _ = new Dav(_ -> 0, scheduler, new DirectoryBooks(Photos.NONE));
         };
         assertThat(titles(read(feed(), failOver))).hasSize(3);
         assertThatThrownBy(() -> read(export(), failOver)).isInstanceOf(StoreException.class);

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.posthouse.calendars.UserCollections;
+import org.posthouse.calendars.format.TimeRange;
 import org.posthouse.cluster.change.AddressingCommand;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.directory.SendRight;
@@ -327,6 +330,39 @@ class MeetingRightsTest extends OfficeFixture {
                 "PROPFIND",
                 share("ann", "calendars", "cat", "read").replace("calendars", "addressbooks"),
                 "");
+    }
+
+    private List<String> sharedCards(String name) {
+        var own = UserCollections.open(
+                server(user(name).virtualServer()).store(), user(name).address(), () -> now);
+        return scheduler.books().of(own).stream()
+                .flatMap(book -> book.cards().list(TimeRange.ALWAYS).keySet().stream()
+                        .map(card -> book.cards().item(card).orElseThrow().uid()))
+                .toList();
+    }
+
+    @Test
+    void sharedCardsAreReadOnlyWhileTheOwnerConfirmsTheGrant() {
+        List<String> uids = IntStream.range(100, 350).mapToObj(n -> "c" + n).toList();
+        uids.forEach(uid -> expect(
+                201, "ann", "PUT", "/dav/addressbooks/ann@o/default/" + uid, DavTexts.contact("3.0", uid, "FN:Eve")));
+        var _ = share("ann", "addressbooks", "bob", "read");
+        assertThat(sharedCards("bob")).isEqualTo(uids);
+        assertThat(sharedCards("dan")).isEmpty();
+
+        expect(204, "ann", "DELETE", "/dav/addressbooks/ann@o/default/c100", "");
+        assertThat(sharedCards("bob")).isEqualTo(uids.subList(1, uids.size()));
+
+        down.add("vs1");
+        assertThat(sharedCards("bob")).isEmpty();
+        down.clear();
+        expect(
+                200,
+                "ann",
+                "POST",
+                "/dav/addressbooks/ann@o/default/",
+                "<share" + APPLE + "><remove><d:href>mailto:bob@o</d:href></remove></share>");
+        assertThat(sharedCards("bob")).isEmpty();
     }
 
     @Test

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.calendars.CollectionId;
+import org.posthouse.calendars.DirectoryBooks;
 import org.posthouse.calendars.UserCollections;
 import org.posthouse.calendars.format.EventTimes;
 import org.posthouse.cluster.ClusterImage;
@@ -42,6 +43,7 @@ import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.coordinator.Coordinator;
 import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.cluster.directory.Photos;
 import org.posthouse.cluster.directory.SendRight;
 import org.posthouse.jobs.Background;
 import org.posthouse.mail.Headers;
@@ -102,7 +104,7 @@ abstract class OfficeFixture implements ServerCalls.Transport {
     volatile RequestGate gate =
             new RequestGate(new RequestGate.Limits(200, 192 << 20, Duration.ofMinutes(1)), () -> Long.MAX_VALUE);
 
-    private final Dav dav = new Dav(_ -> 0, scheduler);
+    private final Dav dav = new Dav(_ -> 0, scheduler, new DirectoryBooks(Photos.NONE));
 
     @BeforeAll
     static void open(@TempDir Path folder) throws IOException {

@@ -8,6 +8,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.posthouse.jmap.mime.Measure;
+import org.posthouse.jmap.protocol.Ids;
 import org.posthouse.jmap.protocol.RequestException;
 import org.posthouse.jmap.protocol.SetError;
 import org.posthouse.jmap.protocol.SizeLimits;
@@ -102,10 +103,13 @@ public final class Blobs {
 
     /// Empty if there is none that the user may read. The caller confirms.
     public Optional<Download> download(JmapAccounts accounts, String accountId, String blobId) throws IOException {
-        if (!accounts.exists(accountId)) {
+        boolean ofCard =
+                blobId.startsWith(BlobReader.OF_CARD) && accounts.jmap().hasAccount(accountId);
+        if (!ofCard && !accounts.exists(accountId)) {
             return Optional.empty();
         }
-        BlobReader reader = reader(accounts, accountId);
+        BlobReader reader =
+                reader(accounts, ofCard ? Ids.account(accounts.caller().user()) : accountId);
         Optional<Download> found = Optional.empty();
         try {
             found = reader.find(blobId).map(body -> new Download(reader, body));

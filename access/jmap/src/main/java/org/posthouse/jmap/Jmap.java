@@ -95,6 +95,11 @@ public final class Jmap implements AutoCloseable {
             return false;
         }
 
+        /// Whether an id is that of an account without mail which [#describe] may offer.
+        default boolean hasAccount(String id) {
+            return false;
+        }
+
         /// Opens a blob that is part of one of the extension's records. The caller confirms.
         default Optional<MailStore.Body> blob(MailAccount account, String blobId) {
             return Optional.empty();
@@ -134,6 +139,10 @@ public final class Jmap implements AutoCloseable {
         methods.putAll(added.methods());
         capabilities.setAll(new TreeMap<>(added.capabilities()));
         extensions.add(added);
+    }
+
+    boolean hasAccount(String id) {
+        return extensions.stream().anyMatch(each -> each.hasAccount(id));
     }
 
     /// Opens a blob that is part of an extension's record.

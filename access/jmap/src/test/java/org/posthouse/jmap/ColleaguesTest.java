@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.MailingList;
+import org.posthouse.cluster.directory.Profile;
 
 class ColleaguesTest {
     private static final String ANN = "ann@example.org";
@@ -23,7 +24,19 @@ class ColleaguesTest {
         users.put(
                 address,
                 new DirectoryImage.User(
-                        address, "", "vs1", enabled, 0, "", 0, Optional.empty(), false, name, List.of(), team));
+                        address,
+                        "",
+                        "vs1",
+                        enabled,
+                        0,
+                        "",
+                        0,
+                        Optional.empty(),
+                        false,
+                        name,
+                        List.of(),
+                        team,
+                        Profile.NONE));
     }
 
     private void publish() {

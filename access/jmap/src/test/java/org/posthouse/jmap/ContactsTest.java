@@ -22,10 +22,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.posthouse.calendars.CollectionId;
+import org.posthouse.calendars.DirectoryBooks;
 import org.posthouse.calendars.StoredItem;
 import org.posthouse.calendars.UserCollections;
 import org.posthouse.calendars.format.ContactCards;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.directory.Photos;
 import org.posthouse.jmap.JmapFixture.User;
 import org.posthouse.jmap.contacts.JmapContacts;
 import org.posthouse.jmap.jscontact.CardCheck;
@@ -98,7 +100,14 @@ class ContactsTest {
             }
         });
         jmap.add(new JmapContacts(
-                writing.blobs(), () -> people, () -> true, () -> true, InstantSource.system(), indexBytesMax));
+                writing.blobs(),
+                () -> people,
+                new DirectoryBooks(Photos.NONE),
+                _ -> List.of(),
+                () -> true,
+                () -> true,
+                InstantSource.system(),
+                indexBytesMax));
         return jmap;
     }
 

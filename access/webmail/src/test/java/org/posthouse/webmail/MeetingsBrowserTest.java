@@ -276,5 +276,24 @@ class MeetingsBrowserTest {
         ann.page.getByText("Share", new Page.GetByTextOptions().setExact(true)).click();
         grant("read");
         ann.tab.inspect("contacts-sharing");
+
+        String card = DavTexts.contact(
+                "3.0",
+                "eve",
+                "FN:Eve Shared|EMAIL:eve@example.net|PHOTO;ENCODING=b;TYPE=GIF:R0lGODlhAQABAIAAAAAAAP///yH5BAEAAAAALAAAAAABAAEAAAIBRAA7");
+        Assertions.assertThat(ann.dav
+                        .send("PUT", "/dav/addressbooks/" + ann.user + "/default/eve", card)
+                        .status())
+                .isEqualTo(201);
+        bob.page.evaluate("location.hash = '/contacts'");
+        bob.page
+                .getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(ann.user))
+                .click();
+        bob.tab.withText(".contacts-row", "Eve Shared").click();
+        assertThat(bob.page.locator(".contacts-card img")).hasJSProperty("naturalWidth", 1);
+        assertThat(bob.page.locator(".contacts-tools [data-key=edit]")).hasCount(0);
+        bob.tab.inspect("contacts-shared");
+        bob.click("Add to contacts");
+        assertThat(bob.page.getByText("Added to your contacts.")).isVisible();
     }
 }

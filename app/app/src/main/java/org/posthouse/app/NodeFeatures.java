@@ -61,6 +61,7 @@ import org.posthouse.quarantine.learning.JunkMoves;
 import org.posthouse.quarantine.learning.SpamLearning;
 import org.posthouse.resources.BasicResources;
 import org.posthouse.scheduling.IncomingInvitations;
+import org.posthouse.scheduling.RoomClashes;
 import org.posthouse.services.UpgradeService;
 import org.posthouse.services.checks.ProbeCall;
 import org.posthouse.services.checks.SendingAddresses;
@@ -109,6 +110,7 @@ final class NodeFeatures {
     private NodeEgress egress;
     private TraceService trace;
     private ClusterStores stores;
+    private NodeProviders providers;
     private NodeDirectory people;
     private UsageService usage;
     private Quarantines quarantines;
@@ -158,7 +160,7 @@ final class NodeFeatures {
     private void addPeople() throws IOException {
         var hashes = new PasswordVerifier(System::nanoTime, new SecureRandom());
         var tokens = KeyFileTokens.of(access, node.folder());
-        var providers = features.addLate(new NodeProviders(node, secrets, hashes, tokens));
+        providers = features.addLate(new NodeProviders(node, secrets, hashes, tokens));
         var imports = features.addLate(new NodeImports(node, secrets, hashes, this::readsMail));
         people = NodeDirectory.of(node, access, hashes, providers, imports.logins(), secrets, egress);
         features.add(new DirectoryService(people.directory(), people.guard()));
@@ -217,8 +219,17 @@ final class NodeFeatures {
         MailDns dns = NodeHttp.dns(node, setup.trial());
         var sending = new WebSending(node, smtp, ways::owner);
         web = features.add(new WebType(
-                node, clients, imap, sending, stores, browsers, dns, () -> Webmail.ownerRoutes(node, browsers, dns)));
+                node,
+                clients,
+                imap,
+                sending,
+                stores,
+                browsers,
+                dns,
+                providers.photos(),
+                () -> Webmail.ownerRoutes(node, browsers, dns)));
         features.add(new IncomingInvitations(web.scheduler().filer()));
+        features.add(new RoomClashes(node));
     }
 
     private void addAdministration(PeerIdentity identity) throws IOException {

@@ -15,6 +15,7 @@ import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.TransferClient;
 import org.posthouse.operations.store.QuarantineText;
+import org.posthouse.scheduling.RoomClashes;
 import org.posthouse.services.text.TextTable;
 import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.LogText;
@@ -83,6 +84,12 @@ abstract class MailFilesCommand extends LocalCommand implements Callable<Integer
                     mail(control, image, user),
                     ImportCalls.calendars(TransferClient.calls(control), user),
                     this::tell);
+            if (!report.collections().isEmpty()) {
+                report = report.noting(
+                        RoomClashes.ask(control.calls(), each -> each.address().equals(user.address())).stream()
+                                .map(clash -> new FileReport.Remark("calendar", clash))
+                                .toList());
+            }
         }
         PrintWriter out = commandLine().getOut();
         if (json.wanted()) {

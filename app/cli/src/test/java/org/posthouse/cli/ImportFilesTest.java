@@ -10,6 +10,8 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -38,6 +40,7 @@ import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.TransferClient;
 import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.SampleCluster;
+import org.posthouse.testkit.DavTexts;
 import org.posthouse.testkit.Dovecot;
 import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.ImapClient;
@@ -143,6 +146,49 @@ class ImportFilesTest {
         assertThat(run("import files --keep-uids " + format + path).done()).contains("20 messages imported.");
         assertThat(contents(format, !format.equals("mbox"))).isEqualTo(contents("ann", !format.equals("mbox")));
         assertThat(run("import files ann" + path).done()).contains("\n0 messages imported; 20 already");
+    }
+
+    @Test
+    void anImportAndARestoreNameTheTimesThatARoomHasTwice() throws IOException {
+        run("room add lisbon").done();
+        String day = LocalDate.now(ZoneOffset.UTC).plusDays(30).toString();
+        String start = "|DURATION:PT1H|DTSTART:" + day.replace("-", "");
+        Files.writeString(
+                folder.resolve("series.ics"),
+                DavTexts.event("series", "ORGANIZER:mailto:eve@example.net|RRULE:FREQ=DAILY" + start + "T100000Z"));
+        Files.writeString(folder.resolve("next.ics"), DavTexts.event("next", "SUMMARY:Next" + start + "T110000Z"));
+        Files.writeString(
+                folder.resolve("free.ics"), DavTexts.event("free", "TRANSP:TRANSPARENT" + start + "T100000Z"));
+        Files.writeString(folder.resolve("clash.ics"), DavTexts.event("clash", "SUMMARY:Secret" + start + "T093000Z"));
+        for (String name : List.of("series", "next", "free")) {
+            assertThat(run("import files lisbon ~/" + name + ".ics").done()).doesNotContain("twice");
+        }
+        assertThat(run("room check").done()).contains("No room is booked twice.");
+        String clash = "is booked twice at " + day + " 10:00, by an event without organizer and by eve@example.net";
+
+        assertThat(run("import files lisbon ~/clash.ics").done())
+                .containsOnlyOnce(clash)
+                .doesNotContain("Secret");
+
+        Typed check = run("room check lisbon");
+        assertThat(check.status()).isEqualTo(3);
+        assertThat(check.out()).contains(clash);
+        run("backup setup --to ~/backup --key-file ~/backup.key").done();
+        run("backup run").done();
+        assertThat(run("restore mailbox lisbon --in-place").done()).contains(clash);
+    }
+
+    @Test
+    void colleaguesSeeAProfileUnlessItIsHidden() {
+        assertThat(run("user profile bob --title Buyer --phone +15550100 --hidden")
+                        .done())
+                .contains("hidden");
+        assertThat(run("user show bob").done()).containsPattern("Title: +Buyer").containsPattern("Directory: +hidden");
+        run("user profile bob --no-hidden").done();
+        assertThat(run("user show bob").done())
+                .containsPattern("Phone: +\\+15550100")
+                .containsPattern("Directory: +listed");
+        assertThat(run("user profile bob --title " + "x".repeat(65)).refusal()).contains("at most 64");
     }
 
     @Test

@@ -61,7 +61,10 @@ public record ClusterImage(
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = OmitDefault.class)
         Registry registry) {
     /// The feature level that this release writes and reads.
-    public static final int FEATURE_LEVEL = 23;
+    public static final int FEATURE_LEVEL = 24;
+
+    /// From this level on users have a profile in the directory.
+    public static final int ACCOUNTS_LEVEL = 24;
 
     /// From this level on a cluster heals after rolled-back disks and wrong clocks, nodes can change their addresses,
     /// one virtual server can be recovered alone, and the CA can be replaced.

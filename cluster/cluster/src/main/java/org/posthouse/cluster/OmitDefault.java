@@ -1,5 +1,6 @@
 package org.posthouse.cluster;
 
+import org.posthouse.cluster.directory.Profile;
 import org.posthouse.cluster.directory.Providers;
 import org.posthouse.cluster.flow.MailFlow;
 import org.posthouse.cluster.flow.OutgoingMail;
@@ -17,6 +18,7 @@ public final class OmitDefault {
                 || FrontEnds.NONE.equals(value)
                 || MailFlow.NONE.equals(value)
                 || OutgoingMail.DIRECT.equals(value)
+                || Profile.NONE.equals(value)
                 || Providers.NONE.equals(value)
                 || Registry.EMPTY.equals(value)
                 || Scanning.NONE.equals(value);

@@ -135,12 +135,16 @@ public final class Availability {
     static FreeBusy busy(UserCollections collections, People people, TimeRange range, String exceptUid) {
         FreeBusy busy = new FreeBusy(range, address -> people.identity(address).equals(collections.user()));
         for (StoredCollection calendar : collections.all(CollectionId.Type.CALENDAR)) {
-            if (!property(calendar, "schedule-calendar-transp").contains("transparent")) {
+            if (counts(calendar)) {
                 Optional<String> except = calendar.nameOfUid(exceptUid);
                 busy.addAll(calendar, name -> !except.equals(Optional.of(name)), zone(calendar));
             }
         }
         return busy;
+    }
+
+    static boolean counts(StoredCollection calendar) {
+        return !property(calendar, "schedule-calendar-transp").contains("transparent");
     }
 
     /// For dates and floating times: the one that a client has set, else the machine's.

@@ -9,6 +9,7 @@ import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.jobs.Background;
 import org.posthouse.scheduling.share.CalendarLinks;
+import org.posthouse.scheduling.share.SharedBooks;
 import org.posthouse.scheduling.share.SharedCalendars;
 import org.posthouse.wire.budget.CachePool;
 
@@ -26,6 +27,7 @@ public final class CalendarScheduler {
     private final InvitationFiler filer;
     private final Availability availability;
     private final SharedCalendars sharing;
+    private final SharedBooks books;
     private final CalendarLinks links;
 
     public CalendarScheduler(
@@ -44,6 +46,7 @@ public final class CalendarScheduler {
         filer = new InvitationFiler(this);
         availability = new Availability(this);
         sharing = new SharedCalendars(this);
+        books = new SharedBooks(this);
         links = new CalendarLinks(this, CachePool.SHARED);
     }
 
@@ -87,6 +90,10 @@ public final class CalendarScheduler {
 
     public SharedCalendars sharing() {
         return sharing;
+    }
+
+    public SharedBooks books() {
+        return books;
     }
 
     public CalendarLinks links() {

@@ -22,6 +22,7 @@ import org.posthouse.calendars.UserCollections;
 import org.posthouse.calendars.format.ContactCards;
 import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Event;
+import org.posthouse.cluster.directory.Profile;
 import org.posthouse.delivery.DeliveryIds;
 import org.posthouse.delivery.Vacation;
 import org.posthouse.delivery.rules.AdminScript;
@@ -73,7 +74,7 @@ class SieveAddressesTest extends SieveFixture {
     }
 
     private void card(CollectionId book, String name, String address) {
-        String text = ContactCards.of(name, name, address);
+        String text = ContactCards.of(name, name, address, Profile.NONE);
         contacts(change -> change.put(book, name, StoredItem.of(text, ContactCards.check(text), now)));
     }
 

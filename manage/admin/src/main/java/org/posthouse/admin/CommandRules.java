@@ -84,6 +84,7 @@ public record CommandRules(Caller caller, ClusterImage image) {
             case AddressingCommand.SetHourlyLimit c -> Stream.of(Needs.people(c.address()));
             case AddressingCommand.RenameUser c -> Stream.of(Needs.people(c.address()), Needs.people(c.to()));
             case AddressingCommand.SetDisplayName c -> Stream.of(Needs.people(c.address()));
+            case AddressingCommand.SetProfile c -> Stream.of(Needs.people(c.address()));
             case AddressingCommand.AddDomainAlias _ -> Stream.of(Needs.CLUSTER);
             case Command.SetQuota c -> Stream.of(Needs.people(c.address()));
             case Command.AddAlias c -> Stream.of(Needs.people(c.address()));

@@ -32,6 +32,8 @@ import org.posthouse.migration.dav.DavPull;
 import org.posthouse.migration.dav.RemoteDav;
 import org.posthouse.pop3.OldServer;
 import org.posthouse.pop3.UidlImport;
+import org.posthouse.scheduling.People;
+import org.posthouse.scheduling.RoomClashes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -310,6 +312,9 @@ final class ImportJob {
             new DavPull(dav, mail, removal, items, progress::note)
                     .run()
                     .forEach(count -> progress.note("Copied to the " + count.label() + ": " + count.text() + "."));
+            RoomClashes.find(store, People.of(node.image()), user, clock)
+                    .lines()
+                    .forEach(line -> progress.note(line + "."));
         } catch (IOException e) {
             progress.problem("Calendars and contacts were not all copied from " + server.dav() + " ("
                     + ProviderTls.reason(e) + "); use --dav URL, or --dav none.");

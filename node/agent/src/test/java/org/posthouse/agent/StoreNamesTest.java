@@ -25,6 +25,7 @@ import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.LdapAccount;
 import org.posthouse.cluster.directory.LdapEntry;
 import org.posthouse.cluster.directory.LdapSource;
+import org.posthouse.cluster.directory.Profile;
 import org.posthouse.cluster.directory.Providers;
 import org.posthouse.cluster.directory.SendRight;
 import org.posthouse.mail.Flags;
@@ -138,7 +139,8 @@ class StoreNamesTest {
                                 false,
                                 "",
                                 List.of(),
-                                false))),
+                                false,
+                                Profile.NONE))),
                 image.aliases(),
                 null,
                 null,

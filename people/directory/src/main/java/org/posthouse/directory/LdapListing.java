@@ -1,15 +1,9 @@
 package org.posthouse.directory;
 
-import com.unboundid.asn1.ASN1OctetString;
 import com.unboundid.ldap.sdk.Entry;
 import com.unboundid.ldap.sdk.Filter;
 import com.unboundid.ldap.sdk.LDAPConnection;
 import com.unboundid.ldap.sdk.LDAPException;
-import com.unboundid.ldap.sdk.ResultCode;
-import com.unboundid.ldap.sdk.SearchRequest;
-import com.unboundid.ldap.sdk.SearchResult;
-import com.unboundid.ldap.sdk.controls.SimplePagedResultsControl;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -34,16 +28,13 @@ import org.posthouse.cluster.directory.LdapAccount;
 import org.posthouse.cluster.directory.LdapEntry;
 import org.posthouse.cluster.directory.LdapGroup;
 import org.posthouse.cluster.directory.LdapSource;
+import org.posthouse.cluster.directory.Profile;
 import org.posthouse.wire.LogText;
 
-/// All users that one LDAP server has, read page by page (RFC 2696). It is whole, or it fails.
+/// All users that one LDAP server has. It is whole, or it fails.
 final class LdapListing {
-    private static final int PAGE_ENTRIES = 500;
-    private static final int ENTRIES_MAX = 200_000;
     private static final int ALIASES_MAX = 200;
     private static final int RECHECKS_MAX = 200;
-    private static final Duration PAGE_WITHIN = Duration.ofSeconds(30);
-    private static final Duration WITHIN = Duration.ofMinutes(5);
     private static final Pattern DECORATION = Pattern.compile("(?i)^smtp:|\\.$");
 
     private final LDAPConnection connection;
@@ -53,8 +44,9 @@ final class LdapListing {
     private final Instant now;
     private final boolean upgraded; // all nodes know the states UNKNOWN and RECEIVE_ONLY
     private final boolean readsNames;
+    private final boolean readsProfiles;
     private final SortedSet<String> unreadable = new TreeSet<>();
-    private final long deadline = System.nanoTime() + WITHIN.toNanos();
+    private final LdapPages pages;
     private final List<Group> groups = new ArrayList<>();
     private final SortedMap<String, LdapEntry> entries = new TreeMap<>();
     private final LdapGroups groupReader;
@@ -66,13 +58,15 @@ final class LdapListing {
 
     LdapListing(LDAPConnection connection, LdapSource source, ClusterImage cluster, Instant now) throws LDAPException {
         this.connection = connection;
+        pages = new LdapPages(connection);
         image = cluster.directory();
         upgraded = cluster.featureLevel() >= ClusterImage.NEIGHBOURS_LEVEL;
         readsNames = cluster.featureLevel() >= ClusterImage.RULES_LEVEL;
+        readsProfiles = cluster.featureLevel() >= ClusterImage.ACCOUNTS_LEVEL;
         this.now = now;
         schema = new LdapSchema(source.search(), LdapDialect.of(connection));
         known = image.ldapUsers();
-        groupReader = new LdapGroups(connection, this::search, deadline);
+        groupReader = new LdapGroups(connection, this::search, pages.deadline());
         for (LdapSource.GroupPlacement placement : source.placements()) {
             groups.add(group(placement));
         }
@@ -120,25 +114,7 @@ final class LdapListing {
     }
 
     private void search(Filter filter, Consumer<Entry> each) throws LDAPException {
-        SearchRequest request = schema.request(filter);
-        request.setResponseTimeoutMillis(PAGE_WITHIN.toMillis());
-        request.setSizeLimit(ENTRIES_MAX); // for a server that knows no pages
-        ASN1OctetString cookie = null;
-        int count = 0;
-        do {
-            request.setControls(new SimplePagedResultsControl(PAGE_ENTRIES, cookie));
-            SearchResult page = connection.search(request);
-            page.getSearchEntries().forEach(each);
-            count += page.getEntryCount();
-            if (count > ENTRIES_MAX || System.nanoTime() - deadline > 0) {
-                throw new LDAPException(
-                        ResultCode.LOCAL_ERROR,
-                        "the search finds over " + ENTRIES_MAX + " entries or takes over " + WITHIN.toMinutes()
-                                + " minutes");
-            }
-            SimplePagedResultsControl paging = SimplePagedResultsControl.get(page);
-            cookie = paging != null && paging.moreResultsToReturn() ? paging.getCookie() : null;
-        } while (cookie != null);
+        pages.search(schema.request(filter), each);
     }
 
     private Group group(LdapSource.GroupPlacement placement) throws LDAPException {
@@ -208,7 +184,8 @@ final class LdapListing {
                             schema.changed(entry),
                             virtualServer(entry),
                             forward,
-                            readsNames ? LdapSchema.displayName(entry) : ""));
+                            readsNames ? LdapSchema.displayName(entry) : "",
+                            readsProfiles ? LdapSchema.profile(entry) : Profile.NONE));
         }
     }
 

@@ -13,10 +13,12 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.posthouse.cluster.directory.DisplayNames;
 import org.posthouse.cluster.directory.LdapEntry;
 import org.posthouse.cluster.directory.LdapSource;
+import org.posthouse.cluster.directory.Profile;
 
 /// Reads entries as Active Directory, OpenLDAP and 389 Directory Server write them.
 record LdapSchema(LdapSource.Search search, LdapDialect dialect) {
@@ -24,7 +26,9 @@ record LdapSchema(LdapSource.Search search, LdapDialect dialect) {
 
     private static final List<String> IDS = List.of(GUID, "nsUniqueId", "entryUUID");
     private static final List<String> NAMES = List.of("displayName", "cn");
-    private static final String MODIFIED = "modifyTimestamp";
+    static final String MODIFIED = "modifyTimestamp";
+    private static final String HIDDEN = "msExchHideFromAddressLists";
+    private static final List<String> PROFILE = List.of("title", "telephoneNumber", "mobile", HIDDEN);
     private static final String RECIPIENT_TYPE = "msExchRecipientTypeDetails";
     private static final List<String> STATES = List.of(
             "userAccountControl",
@@ -53,12 +57,22 @@ record LdapSchema(LdapSource.Search search, LdapDialect dialect) {
                         IDS,
                         STATES,
                         NAMES,
+                        PROFILE,
                         BIND_TRACES,
                         List.of("objectClass", "uid", search.addressAttribute(), forwardAttribute()),
                         search.aliasAttributes(),
                         search.changedAttributes())
                 .flatMap(List::stream)
                 .toArray(String[]::new);
+        return request(also, attributes);
+    }
+
+    /// The same with their ids and only some attributes.
+    SearchRequest request(Filter also, List<String> attributes) throws LDAPException {
+        return request(also, Stream.concat(IDS.stream(), attributes.stream()).toArray(String[]::new));
+    }
+
+    private SearchRequest request(Filter also, String[] attributes) throws LDAPException {
         return new SearchRequest(
                 search.base(),
                 SearchScope.SUB,
@@ -103,6 +117,17 @@ record LdapSchema(LdapSource.Search search, LdapDialect dialect) {
                 .findFirst()
                 .map(DisplayNames::clean)
                 .orElse("");
+    }
+
+    static Profile profile(Entry entry) {
+        UnaryOperator<String> first =
+                name -> Profile.clean(Objects.requireNonNullElse(entry.getAttributeValue(name), ""));
+        return new Profile(
+                first.apply("title"),
+                first.apply("telephoneNumber"),
+                first.apply("mobile"),
+                false,
+                Boolean.parseBoolean(first.apply(HIDDEN)));
     }
 
     List<String> addresses(Entry entry) {

@@ -8,11 +8,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.RestrictedRole;
 import org.posthouse.cluster.directory.Delegations;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.LdapSource;
 import org.posthouse.cluster.directory.OidcProvider;
+import org.posthouse.cluster.directory.Photos;
 import org.posthouse.cluster.directory.Providers;
 import org.posthouse.feature.Feature;
 import org.posthouse.feature.LocalNode;
@@ -53,10 +55,13 @@ public final class NodeProviders implements Feature {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration PROBE_EVERY = Duration.ofSeconds(5);
     private static final Duration KEYS_EVERY = Duration.ofMinutes(5);
+    private static final int SYNCS_PER_PHOTOS = 5;
 
     private final LocalNode node;
     private final ProviderContext context;
     private final LdapSync sync;
+    private final LdapPhotos photos;
+    private volatile long photosRevision = -1; // of the providers, when photos were last fetched
     private final LdapPasswords passwords;
     private final ImportedPasswords imported;
     private final OidcTokens tokens;
@@ -77,6 +82,7 @@ public final class NodeProviders implements Feature {
                 .forEach(peer -> WRONG_PASSWORD.send(peer, new Rejected(fingerprint, term))));
         context = new ProviderContext(node, secret -> secrets.open(Keyring.Purpose.LDAP, secret), wrong);
         sync = new LdapSync(context, node.clock(), TIMEOUT);
+        photos = new LdapPhotos(context, node.folder().resolve("photos"), TIMEOUT);
         passwords = new LdapPasswords(context, hashes, node.clock(), LOGIN_TIMEOUT);
         imported =
                 new ImportedPasswords(hashes, () -> node.image().id(), renewal -> node.submit(renewal, LOGIN_TIMEOUT));
@@ -85,6 +91,10 @@ public final class NodeProviders implements Feature {
 
     public ExternalPasswords passwords() {
         return (user, password) -> (user.ldap().isPresent() ? passwords : imported).verify(user, password);
+    }
+
+    public Photos photos() {
+        return photos;
     }
 
     public TokenVerifier tokens() {
@@ -105,6 +115,7 @@ public final class NodeProviders implements Feature {
         return List.of(
                 paced("ldap-probe", () -> context.providers().ldap().map(_ -> PROBE_EVERY), passwords::probe),
                 paced("ldap-sync", () -> coordinated().ldap().map(this::syncPause), () -> sync.run(Set.of())),
+                paced("ldap-photos", this::photosPause, this::syncPhotos),
                 paced("oidc-keys", () -> coordinated().oidc().map(_ -> KEYS_EVERY), tokens::refresh));
     }
 
@@ -120,6 +131,22 @@ public final class NodeProviders implements Feature {
                                         .isEmpty()
                         ? 1
                         : source.syncSeconds());
+    }
+
+    /// Photos are fetched at once after a start, and when the directory is set or removed.
+    private Optional<Duration> photosPause() {
+        Providers providers = context.providers();
+        if (node.image().featureLevel() < ClusterImage.ACCOUNTS_LEVEL) {
+            return Optional.empty();
+        }
+        return providers.revision() != photosRevision
+                ? Optional.of(Duration.ZERO)
+                : providers.ldap().map(source -> Duration.ofSeconds((long) SYNCS_PER_PHOTOS * source.syncSeconds()));
+    }
+
+    private void syncPhotos() throws IOException {
+        photosRevision = context.providers().revision();
+        photos.sync();
     }
 
     private Providers coordinated() {

@@ -11,6 +11,11 @@ public interface ItemSource {
 
     Optional<StoredItem> item(String name);
 
+    /// Returns an item for a search, which may lack its photo.
+    default Optional<StoredItem> searchable(String name) {
+        return item(name);
+    }
+
     /// By name, the items that may have an occurrence in a range, as of one moment.
     Map<String, ItemSummary> list(TimeRange range);
 }

@@ -25,6 +25,7 @@ import org.posthouse.jmap.protocol.JmapJson;
 import org.posthouse.jmap.protocol.MethodException;
 import org.posthouse.jmap.protocol.SetError;
 import org.posthouse.jmap.standard.StandardSet;
+import org.posthouse.scheduling.share.SharedBooks;
 
 /// An AddressBook object (RFC 9610 section 2), whose properties are stored as those of WebDAV.
 final class AddressBookJson {
@@ -74,7 +75,22 @@ final class AddressBookJson {
         return versions;
     }
 
-    static ObjectNode of(String name, CollectionSettings settings, boolean isDirectory) {
+    /// Names a colleague's book as CardDAV does.
+    static CollectionSettings settings(SharedBooks.Book book) {
+        String whose = book.owner().displayName().isEmpty()
+                ? book.owner().address()
+                : book.owner().displayName();
+        String name = text(book.settings(), NAME)
+                .or(() -> Optional.of(book.id().name()).filter(_ -> !book.id().isDefault()))
+                .map(title -> title + " (" + whose + ")")
+                .orElse(whose);
+        return new CollectionSettings(
+                book.settings().components(), new TreeMap<>(Map.of(NAME.toString(), element(NAME, name))));
+    }
+
+    static ObjectNode of(String name, CollectionSettings settings, ContactAccount.Kind kind) {
+        boolean isDirectory = kind == ContactAccount.Kind.DIRECTORY;
+        boolean isOwn = kind == ContactAccount.Kind.OWN;
         boolean isDefault = isDirectory || CardPlace.collection(name).isDefault();
         ObjectNode json = JmapJson.object()
                 .put("id", id(name))
@@ -91,9 +107,9 @@ final class AddressBookJson {
                 .putNull("shareWith");
         json.putObject("myRights")
                 .put("mayRead", true)
-                .put("mayWrite", !isDirectory)
+                .put("mayWrite", isOwn)
                 .put("mayShare", false)
-                .put("mayDelete", !isDefault);
+                .put("mayDelete", isOwn && !isDefault);
         return json;
     }
 

@@ -49,7 +49,7 @@ record AddressBookSet(JmapContacts contacts) implements JmapMethod {
         @Override
         public ObjectNode update(String id, ObjectNode patch, BatchedSet.Batch batch) {
             Book book = account.book(id).orElseThrow(SetError::notFound);
-            ObjectNode before = AddressBookJson.of(book.name(), book.settings(), false);
+            ObjectNode before = AddressBookJson.of(book.name(), book.settings(), ContactAccount.Kind.OWN);
             ObjectNode wanted = StandardSet.patched(before, patch);
             refuseSharing(wanted);
             StandardSet.requireSame(before, wanted, AddressBookJson.SETTABLE);
@@ -65,7 +65,7 @@ record AddressBookSet(JmapContacts contacts) implements JmapMethod {
 
         private static ObjectNode store(String name, CollectionSettings settings, BatchedSet.Batch batch) {
             batch.change.configure(CardPlace.collection(name), settings);
-            return AddressBookJson.of(name, settings, false);
+            return AddressBookJson.of(name, settings, ContactAccount.Kind.OWN);
         }
 
         @Override

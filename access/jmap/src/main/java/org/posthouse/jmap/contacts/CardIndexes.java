@@ -3,6 +3,7 @@ package org.posthouse.jmap.contacts;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import org.posthouse.calendars.ContactHistory;
 import org.posthouse.calendars.StoredItem;
+import org.posthouse.calendars.format.TimeRange;
 import org.posthouse.jmap.MailAccount;
 import org.posthouse.jmap.jscontact.JsContact;
 import org.posthouse.jmap.protocol.JmapJson;
@@ -40,7 +42,8 @@ final class CardIndexes {
     /// @param query tells one filter and sort from another
     Found query(ContactAccount account, String query, Predicate<IndexedCard> filter, Comparator<IndexedCard> order) {
         String user = account.mail.user();
-        String key = account.isDirectory ? user.substring(user.lastIndexOf('@')) : user;
+        String key = account.kind + " "
+                + (account.kind == ContactAccount.Kind.DIRECTORY ? user.substring(user.lastIndexOf('@')) : user);
         Index index = indexes.get(key, () -> new Index(bytesMax));
         MailAccount.acquire(index.lock);
         try {
@@ -54,6 +57,9 @@ final class CardIndexes {
     private static final class Index {
         private final ReentrantLock lock = new ReentrantLock();
         private final Map<String, IndexedCard> cards = new HashMap<>();
+        /// Of an account without a history: the ETags of the cards that are indexed.
+        private final Map<CardPlace, String> etags = new HashMap<>();
+
         private final long bytesMax;
         private long bytes;
         private String state = "";
@@ -85,6 +91,9 @@ final class CardIndexes {
 
         /// @return whether a card has changed
         private boolean catchUp(ContactAccount account) {
+            if (account.kind != ContactAccount.Kind.OWN) {
+                return compare(account);
+            }
             Optional<ContactHistory.Changed> changed = account.since(state, Long.MAX_VALUE);
             String reached = changed.map(ContactHistory.Changed::state).orElseGet(account::state);
             account.changed(); // The address books must not be older than the state.
@@ -100,25 +109,63 @@ final class CardIndexes {
                 Optional<ContactAccount.Card> found = alone
                         ? account.item(place).map(item -> new ContactAccount.Card(id, item, List.of(place)))
                         : account.card(id);
-                IndexedCard card = found.map(Index::indexed).orElse(null);
-                cards.compute(id, (_, old) -> {
-                    bytes += (card == null ? 0 : card.bytes()) - (old == null ? 0 : old.bytes());
-                    return card;
-                });
-                if (bytes > bytesMax) {
-                    clear();
-                    throw new MethodException(
-                            "serverFail", "the account's cards are too large to be queried in this server's memory");
-                }
-                Budget.hold(card == null ? 0 : card.bytes());
+                put(id, found);
             }
             state = reached;
             return changed.isEmpty() || !places.isEmpty();
         }
 
+        /// Catches up without a history, by the cards' ETags.
+        private boolean compare(ContactAccount account) {
+            String reached = account.state();
+            if (reached.equals(state)) {
+                return false;
+            }
+            state = "";
+            Map<CardPlace, String> now = new LinkedHashMap<>();
+            account.books().forEach((book, each) -> each.items()
+                    .list(TimeRange.ALWAYS)
+                    .forEach((name, summary) -> now.put(new CardPlace(book, name), summary.etag())));
+            for (CardPlace gone : etags.keySet().stream()
+                    .filter(place -> !now.containsKey(place))
+                    .toList()) {
+                put(gone.id(), account.card(gone.id()));
+                etags.remove(gone);
+            }
+            now.forEach((place, etag) -> {
+                if (!etag.equals(etags.get(place))) {
+                    put(
+                            place.id(),
+                            account.books()
+                                    .get(place.book())
+                                    .items()
+                                    .searchable(place.name())
+                                    .map(item -> new ContactAccount.Card(place.id(), item, List.of(place))));
+                    etags.put(place, etag);
+                }
+            });
+            state = reached;
+            return true;
+        }
+
+        private void put(String id, Optional<ContactAccount.Card> found) {
+            IndexedCard card = found.map(Index::indexed).orElse(null);
+            cards.compute(id, (_, old) -> {
+                bytes += (card == null ? 0 : card.bytes()) - (old == null ? 0 : old.bytes());
+                return card;
+            });
+            if (bytes > bytesMax) {
+                clear();
+                throw new MethodException(
+                        "serverFail", "the account's cards are too large to be queried in this server's memory");
+            }
+            Budget.hold(card == null ? 0 : card.bytes());
+        }
+
         private void clear() {
             state = "";
             cards.clear();
+            etags.clear();
             bytes = 0;
         }
 

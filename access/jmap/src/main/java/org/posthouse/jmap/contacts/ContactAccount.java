@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.calendars.CollectionId;
 import org.posthouse.calendars.CollectionSettings;
@@ -23,19 +24,25 @@ import org.posthouse.jmap.protocol.JmapJson;
 import org.posthouse.jmap.protocol.MethodException;
 import org.posthouse.wire.budget.Budget;
 
-/// A user's address books, or their directory, during one call.
+/// A user's address books, their directory, or the books shared with them, during one call.
 final class ContactAccount {
     private static final long LOOKUP_STEPS = 400;
 
     final JmapContacts contacts;
-    /// The user's own, also for the directory.
+    /// The user's own, of whatever kind this is.
     final MailAccount mail;
     final UserCollections collections;
-    final boolean isDirectory;
+    final Kind kind;
 
     private Map<String, Book> books; // null until they are read
     private ItemSource directory; // the same
     private Map<String, CardPlace> hashed; // the same
+
+    enum Kind {
+        OWN,
+        DIRECTORY,
+        SHARED
+    }
 
     /// @param name in its path
     record Book(String name, String id, CollectionSettings settings, ItemSource items) {
@@ -47,15 +54,19 @@ final class ContactAccount {
     /// @param places more than one if a CardDAV client has copied it under its name; that of `item` is the first
     record Card(String id, StoredItem item, List<CardPlace> places) {}
 
-    ContactAccount(JmapContacts contacts, MailAccount mail, boolean isDirectory) {
+    ContactAccount(JmapContacts contacts, MailAccount mail, Kind kind) {
         this.contacts = contacts;
         this.mail = mail;
-        this.isDirectory = isDirectory;
+        this.kind = kind;
         this.collections = UserCollections.open(mail.store(), mail.user(), contacts.clock);
     }
 
     String id() {
-        return isDirectory ? JmapContacts.DIRECTORY : mail.id();
+        return switch (kind) {
+            case OWN -> mail.id();
+            case DIRECTORY -> JmapContacts.DIRECTORY;
+            case SHARED -> JmapContacts.SHARED;
+        };
     }
 
     /// Puts its id into a response that was made for [#mail].
@@ -81,11 +92,19 @@ final class ContactAccount {
         if (books == null) {
             books = new LinkedHashMap<>();
             CollectionId.Type type = CollectionId.Type.ADDRESS_BOOK;
-            Stream<Book> all = isDirectory
-                    ? directory().stream()
-                            .map(cards -> new Book(JmapContacts.DIRECTORY, CollectionSettings.defaults(type), cards))
-                    : collections.all(type).stream()
-                            .map(each -> new Book(each.id().name(), each.settings(), each));
+            Stream<Book> all =
+                    switch (kind) {
+                        case DIRECTORY ->
+                            directory().stream()
+                                    .map(cards ->
+                                            new Book(JmapContacts.DIRECTORY, CollectionSettings.defaults(type), cards));
+                        case OWN ->
+                            collections.all(type).stream()
+                                    .map(each -> new Book(each.id().name(), each.settings(), each));
+                        case SHARED ->
+                            contacts.shared.apply(collections).stream()
+                                    .map(each -> new Book(each.name(), AddressBookJson.settings(each), each.cards()));
+                    };
             all.forEach(book -> books.put(book.name, book));
         }
         return books;
@@ -97,12 +116,19 @@ final class ContactAccount {
 
     /// Of the type ContactCard.
     String state() {
-        return isDirectory ? directory().map(ItemSource::tag).orElse("0") : new ContactHistory(collections).state();
+        return switch (kind) {
+            case OWN -> new ContactHistory(collections).state();
+            case DIRECTORY -> directory().map(ItemSource::tag).orElse("0");
+            case SHARED ->
+                StoredItem.hash(books().values().stream()
+                        .map(book -> book.id + book.items.tag())
+                        .collect(Collectors.joining(" ")));
+        };
     }
 
-    /// Empty if the state is unknown or too old. The directory has no history.
+    /// Empty if the state is unknown or too old. Only own cards have a history.
     Optional<ContactHistory.Changed> since(String state, long max) {
-        return isDirectory
+        return kind != Kind.OWN
                 ? Optional.of(new ContactHistory.Changed(Set.of(), _ -> false, state, false))
                         .filter(_ -> state.equals(state()))
                 : new ContactHistory(collections).since(state, max);
@@ -165,7 +191,7 @@ final class ContactAccount {
     /// Whether a card here or in the directory has it.
     boolean isUid(String uid) {
         return placeOfUid(uid).isPresent()
-                || directory().flatMap(cards -> cards.item(uid + ".vcf")).isPresent();
+                || directory().flatMap(cards -> cards.searchable(uid + ".vcf")).isPresent();
     }
 
     /// As a client sees it.
@@ -185,8 +211,16 @@ final class ContactAccount {
     }
 
     void requireWritable() {
-        if (isDirectory) {
-            throw new MethodException("accountReadOnly", "the directory is read-only");
+        if (kind != Kind.OWN) {
+            throw readOnly();
         }
+    }
+
+    MethodException readOnly() {
+        return new MethodException(
+                "accountReadOnly",
+                kind == Kind.SHARED
+                        ? "shared address books can be changed by CardDAV only"
+                        : "the directory is read-only");
     }
 }

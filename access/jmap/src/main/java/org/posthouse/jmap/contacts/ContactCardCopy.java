@@ -14,7 +14,7 @@ import org.posthouse.jmap.protocol.SetError;
 import org.posthouse.jmap.standard.SetAnswer;
 import org.posthouse.jmap.standard.StandardSet;
 
-/// `ContactCard/copy` (RFC 9610 section 3.6). The only other account with cards is the directory.
+/// `ContactCard/copy` (RFC 9610 section 3.6). The other accounts with cards are read-only.
 record ContactCardCopy(JmapContacts contacts) implements JmapMethod {
     @Override
     public ObjectNode call(Call call, Arguments arguments) throws IOException {
@@ -39,7 +39,7 @@ record ContactCardCopy(JmapContacts contacts) implements JmapMethod {
         ObjectNode answer = new BatchedSet(call, to, CardEdits.BATCH_MAX, to::state)
                 .answer(set, new Copies(from, new CardEdits(call, to)));
         if (destroys && answer.hasNonNull("created")) {
-            call.respondAlso("error", new MethodException("accountReadOnly", "the directory is read-only").json());
+            call.respondAlso("error", from.readOnly().json());
         }
         return answer.put("fromAccountId", from.id())
                 .remove(List.of("updated", "notUpdated", "destroyed", "notDestroyed"));

@@ -27,7 +27,7 @@ record ContactCardQuery(JmapContacts contacts) implements JmapMethod {
         CardIndexes.Found found = run(call, account, arguments);
         return account.own(StandardQuery.answer(
                         call, account.mail, arguments, found.state(), QueryTerms.Results.of(found.ids())))
-                .put("canCalculateChanges", !account.isDirectory);
+                .put("canCalculateChanges", account.kind == ContactAccount.Kind.OWN);
     }
 
     static CardIndexes.Found run(Call call, ContactAccount account, Arguments arguments) {

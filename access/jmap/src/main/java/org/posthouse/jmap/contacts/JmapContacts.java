@@ -2,12 +2,16 @@ package org.posthouse.jmap.contacts;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.posthouse.calendars.DirectoryBooks;
 import org.posthouse.calendars.ItemSource;
+import org.posthouse.calendars.UserCollections;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.MailSettings;
 import org.posthouse.cluster.directory.DirectoryImage;
@@ -17,28 +21,35 @@ import org.posthouse.jmap.Call;
 import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
+import org.posthouse.jmap.contacts.ContactAccount.Kind;
 import org.posthouse.jmap.mime.MimeMessage;
 import org.posthouse.jmap.protocol.Arguments;
 import org.posthouse.jmap.protocol.Ids;
 import org.posthouse.jmap.protocol.MethodException;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.scheduling.share.SharedBooks;
 import org.posthouse.wire.TrustedClock;
 import org.posthouse.wire.budget.CachePool;
 
 /// The methods and the capability of RFC 9610, for one virtual server. Address books are in the personal account. The
-/// directory has an account of its own, so that a new colleague does not make clients load all contacts again.
+/// directory and colleagues' address books have read-only accounts of their own, so that their changes do not make
+/// clients load all contacts again.
 public final class JmapContacts implements Jmap.Extension {
     /// The id of its account, and the name of its one address book.
     static final String DIRECTORY = "directory";
 
+    /// The id of the account with the address books that colleagues share.
+    static final String SHARED = "shared-contacts";
+
     final Blobs blobs;
     final InstantSource clock;
     final CardIndexes indexes;
+    final Function<UserCollections, List<SharedBooks.Book>> shared;
 
     private final Supplier<DirectoryImage> people;
     private final BooleanSupplier listsPeople;
     private final BooleanSupplier available;
-    private final DirectoryBooks directory = new DirectoryBooks();
+    private final DirectoryBooks directory;
 
     /// @param listsPeople whether the directory is offered
     /// @param available whether all nodes know address books
@@ -46,6 +57,8 @@ public final class JmapContacts implements Jmap.Extension {
     public JmapContacts(
             Blobs blobs,
             Supplier<DirectoryImage> people,
+            DirectoryBooks directory,
+            Function<UserCollections, List<SharedBooks.Book>> shared,
             BooleanSupplier listsPeople,
             BooleanSupplier available,
             InstantSource clock,
@@ -53,15 +66,20 @@ public final class JmapContacts implements Jmap.Extension {
         this.indexes = new CardIndexes(indexBytesMax);
         this.blobs = blobs;
         this.people = people;
+        this.directory = directory;
+        this.shared = shared;
         this.listsPeople = listsPeople;
         this.available = available;
         this.clock = clock;
     }
 
-    public static JmapContacts of(Blobs blobs, Supplier<ClusterImage> image) {
+    public static JmapContacts of(
+            Blobs blobs, Supplier<ClusterImage> image, DirectoryBooks directory, SharedBooks shared) {
         return new JmapContacts(
                 blobs,
                 () -> image.get().directory(),
+                directory,
+                shared::of,
                 () -> !image.get().settings().get(MailSettings.DIRECTORY_SEARCH).equals("off"),
                 () -> image.get().featureLevel() >= ClusterImage.CALENDARS_LEVEL,
                 TrustedClock.system().stamps(),
@@ -87,7 +105,7 @@ public final class JmapContacts implements Jmap.Extension {
         return capability.equals(Jmap.CONTACTS);
     }
 
-    /// Adds the capability and the directory's account.
+    /// Adds the capability and the read-only accounts.
     @Override
     public void describe(ObjectNode session, String user) {
         if (!available.getAsBoolean()) {
@@ -97,14 +115,14 @@ public final class JmapContacts implements Jmap.Extension {
         session.withObjectProperty("primaryAccounts").put(Jmap.CONTACTS, Ids.account(user));
         ObjectNode accounts = session.withObjectProperty("accounts");
         offer(accounts.withObjectProperty(Ids.account(user)), true);
+        offerReadOnly(accounts.putObject(SHARED), "Shared address books");
         if (listsPeople.getAsBoolean()) {
-            offer(
-                    accounts.putObject(DIRECTORY)
-                            .put("name", "Directory")
-                            .put("isPersonal", false)
-                            .put("isReadOnly", true),
-                    false);
+            offerReadOnly(accounts.putObject(DIRECTORY), "Directory");
         }
+    }
+
+    private static void offerReadOnly(ObjectNode account, String name) {
+        offer(account.put("name", name).put("isPersonal", false).put("isReadOnly", true), false);
     }
 
     /// Section 1.4.1.
@@ -120,15 +138,23 @@ public final class JmapContacts implements Jmap.Extension {
         if (!mail.personal() || !available.getAsBoolean()) {
             return Map.of();
         }
-        ContactAccount account = new ContactAccount(this, mail, false);
+        ContactAccount account = new ContactAccount(this, mail, Kind.OWN);
         return Map.of("AddressBook", AddressBookJson.state(account), "ContactCard", account.state());
     }
 
-    /// Opens a picture or sound inside a card.
+    @Override
+    public boolean hasAccount(String id) {
+        return id.equals(SHARED) || id.equals(DIRECTORY);
+    }
+
+    /// Opens a picture or sound inside a card, of any of the user's accounts.
     @Override
     public Optional<MailStore.Body> blob(MailAccount mail, String blobId) {
         return mail.personal() && blobId.startsWith(BlobReader.OF_CARD)
-                ? CardMedia.read(new ContactAccount(this, mail, false), blobId).map(MimeMessage::body)
+                ? Stream.of(Kind.values())
+                        .flatMap(kind -> CardMedia.read(new ContactAccount(this, mail, kind), blobId).stream())
+                        .findFirst()
+                        .map(MimeMessage::body)
                 : Optional.empty();
     }
 
@@ -142,11 +168,12 @@ public final class JmapContacts implements Jmap.Extension {
             throw new MethodException(
                     "accountNotSupportedByMethod", "contacts are available once the upgrade is finished");
         }
-        if (arguments.required("accountId").equals(DIRECTORY) && listsPeople.getAsBoolean()) {
+        String id = arguments.required("accountId");
+        if (id.equals(SHARED) || (id.equals(DIRECTORY) && listsPeople.getAsBoolean())) {
             MailAccount own =
                     call.accounts().local(Ids.account(call.caller().user())).orElseThrow();
-            return new ContactAccount(this, own, true);
+            return new ContactAccount(this, own, id.equals(SHARED) ? Kind.SHARED : Kind.DIRECTORY);
         }
-        return new ContactAccount(this, call.personal(arguments), false);
+        return new ContactAccount(this, call.personal(arguments), Kind.OWN);
     }
 }

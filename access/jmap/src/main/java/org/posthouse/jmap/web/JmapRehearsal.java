@@ -11,6 +11,8 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.posthouse.calendars.DirectoryBooks;
+import org.posthouse.cluster.directory.Photos;
 import org.posthouse.dav.Dav;
 import org.posthouse.directory.PasswordVerifier;
 import org.posthouse.feature.LocalNode;
@@ -100,8 +102,8 @@ final class JmapRehearsal {
         try (Jmap jmap = JmapMethods.engine(_ -> 0, Optional::empty, writing)) {
             Dav dav = new Dav(
                     _ -> 0,
-                    CalendarScheduler.ofNobody(
-                            TrustedClock.system().stamps(), Background.system(), new SecureRandom()));
+                    CalendarScheduler.ofNobody(TrustedClock.system().stamps(), Background.system(), new SecureRandom()),
+                    new DirectoryBooks(Photos.NONE));
             new JmapRehearsal(service, new JmapService.Served(login, jmap, writing.blobs(), dav, () -> false)).run();
         }
     }

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import org.posthouse.calendars.DirectoryBooks;
 import org.posthouse.cluster.ClusterSettings;
 import org.posthouse.cluster.MailSettings;
 import org.posthouse.cluster.ResourceType;
@@ -15,6 +16,7 @@ import org.posthouse.cluster.ResourceTypeFacts;
 import org.posthouse.cluster.Setting;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.WebResource;
+import org.posthouse.cluster.directory.Photos;
 import org.posthouse.dav.Dav;
 import org.posthouse.delivery.Quotas;
 import org.posthouse.dns.MailDns;
@@ -89,6 +91,7 @@ public final class WebType implements Feature, ResourceType<ServiceContext>, Jma
     private final ClusterStores stores;
     private final Colleagues colleagues;
     private final CalendarScheduler scheduler;
+    private final DirectoryBooks directory;
     private final Dav dav;
     private final JmapService service;
     private final PushGateway pushes;
@@ -109,6 +112,7 @@ public final class WebType implements Feature, ResourceType<ServiceContext>, Jma
             ClusterStores stores,
             WebAccess browsers,
             MailDns dns,
+            Photos photos,
             Supplier<List<MailRoutes>> more) {
         this.node = node;
         this.quotas = Quotas.in(node::image);
@@ -119,7 +123,8 @@ public final class WebType implements Feature, ResourceType<ServiceContext>, Jma
         scheduler = CalendarCluster.scheduler(node, stores, new OutgoingInvitations(server -> sending.of(server)
                 .submitter()
                 .get()));
-        dav = new Dav(quotas::bytesMax, scheduler);
+        directory = new DirectoryBooks(photos);
+        dav = new Dav(quotas::bytesMax, scheduler, directory);
         colleagues = new Colleagues(
                 () -> node.image().directory(), () -> node.image().settings().get(MailSettings.DIRECTORY_SEARCH));
         service = new JmapService(this, node.requests(), browsers.webmail(), more);
@@ -188,7 +193,7 @@ public final class WebType implements Feature, ResourceType<ServiceContext>, Jma
         Writing writing =
                 new Writing(new Sending(List::of, Optional::empty), node.clock().stamps());
         try (Jmap jmap = JmapMethods.engine(quotas::bytesMax, Optional::empty, writing)) {
-            jmap.add(JmapContacts.of(writing.blobs(), node::image));
+            jmap.add(JmapContacts.of(writing.blobs(), node::image, directory, scheduler.books()));
         }
     }
 
@@ -245,7 +250,7 @@ public final class WebType implements Feature, ResourceType<ServiceContext>, Jma
                     writing,
                     EmailIndexes.SHARED,
                     new WebCluster(node, name, stores, colleagues));
-            jmap.add(JmapContacts.of(writing.blobs(), node::image));
+            jmap.add(JmapContacts.of(writing.blobs(), node::image, directory, scheduler.books()));
             served = new Served(access.login(context), jmap, writing.blobs(), dav, () -> context.get(OUTSIDE_IMAGES));
             pusher = Pusher.start(jmap, store, started, node.clock());
         }

@@ -23,8 +23,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.posthouse.calendars.DirectoryBooks;
 import org.posthouse.cluster.OpenEpoch;
 import org.posthouse.cluster.Route;
+import org.posthouse.cluster.directory.Photos;
 import org.posthouse.dav.CalendarLinkRoute;
 import org.posthouse.dav.Dav;
 import org.posthouse.directory.DirectoryService;
@@ -146,7 +148,7 @@ public final class WebFixture implements AutoCloseable {
                 InstantSource.system(),
                 Background.system(),
                 new SecureRandom());
-        dav = new Dav(user -> cluster.user(user).quotaBytes(), scheduler);
+        dav = new Dav(user -> cluster.user(user).quotaBytes(), scheduler, new DirectoryBooks(Photos.NONE));
         authority = Authority.create(folder.resolve("ca"), "test");
         HttpServer pages = new HttpServer(Stream.concat(
                         served.apply(cluster).stream(),
@@ -267,7 +269,8 @@ public final class WebFixture implements AutoCloseable {
                 writing,
                 EmailIndexes.SHARED,
                 alone));
-        engine.add(JmapContacts.of(writing.blobs(), cluster::image));
+        engine.add(
+                JmapContacts.of(writing.blobs(), cluster::image, new DirectoryBooks(Photos.NONE), scheduler.books()));
         Runnable sendDue = () -> {
             if (epoch.get() % 2 == node && writing.scheduled().isDue()) {
                 writing.scheduled().sendDue(engine, store, FixtureCluster.SERVER);

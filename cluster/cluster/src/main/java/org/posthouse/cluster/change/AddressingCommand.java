@@ -51,6 +51,15 @@ public sealed interface AddressingCommand extends Command.Family {
     /// @param name `""` for none
     record SetDisplayName(String address, String name) implements AddressingCommand {}
 
+    /// Changes what is given of a user's [Profile].
+    record SetProfile(
+            String address,
+            Optional<String> title,
+            Optional<String> phone,
+            Optional<String> mobile,
+            Optional<Boolean> hidden)
+            implements AddressingCommand {}
+
     /// Adds a domain that mirrors another.
     record AddDomainAlias(String name, String of) implements AddressingCommand {}
 
@@ -89,7 +98,7 @@ public sealed interface AddressingCommand extends Command.Family {
             case SetForward _, RemoveForward _, AddList _, SetList _, ChangeMembers _, RemoveList _ -> Origin.OPERATOR;
             case SetHourlyLimit _, RenameUser _, SetDisplayName _, AddDomainAlias _ -> Origin.OPERATOR;
             case AddTeamMailbox _, ConvertToTeamMailbox _, ChangeTeam _, EndTeamMailbox _ -> Origin.OPERATOR;
-            case SetSendRight _ -> Origin.OPERATOR;
+            case SetSendRight _, SetProfile _ -> Origin.OPERATOR;
             case ReportHourlyLimit _ -> Origin.NODE;
         };
     }
@@ -106,6 +115,7 @@ public sealed interface AddressingCommand extends Command.Family {
             case SetHourlyLimit c -> AddressingDecisions.setHourlyLimit(image, c);
             case RenameUser c -> UserNameDecisions.rename(image, c);
             case SetDisplayName c -> UserNameDecisions.setDisplayName(image, c);
+            case SetProfile c -> UserNameDecisions.setProfile(image, c);
             case AddDomainAlias c -> DomainAliasDecisions.add(image, c);
             case AddTeamMailbox c -> DelegationDecisions.addTeam(image, c);
             case ConvertToTeamMailbox c -> DelegationDecisions.convert(image, c);

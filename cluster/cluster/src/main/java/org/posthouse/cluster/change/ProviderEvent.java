@@ -73,6 +73,9 @@ public sealed interface ProviderEvent extends Event.Family {
             if (old.isPresent() && !old.get().displayName().equals(user.displayName())) {
                 changes.add(user.displayName().isEmpty() ? "name removed" : "name " + user.displayName());
             }
+            if (old.isPresent() && !old.get().profile().equals(user.profile())) {
+                changes.add(user.profile().listed() ? "profile changed" : "profile changed, hidden");
+            }
             List<String> had = old.map(User::ldapAliases).orElse(List.of());
             now.aliases().stream().filter(one -> !had.contains(one)).forEach(one -> changes.add("+" + one));
             had.stream().filter(one -> !now.aliases().contains(one)).forEach(one -> changes.add("-" + one));

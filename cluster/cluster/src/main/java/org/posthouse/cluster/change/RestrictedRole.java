@@ -62,7 +62,7 @@ public final class RestrictedRole {
             case AddressingCommand.RemoveForward _, AddressingCommand.AddList _, AddressingCommand.SetList _ -> allowed;
             case AddressingCommand.ChangeMembers _, AddressingCommand.RemoveList _ -> allowed;
             case AddressingCommand.RenameUser _, AddressingCommand.SetDisplayName _ -> allowed;
-            case AddressingCommand.AddDomainAlias _ -> allowed;
+            case AddressingCommand.AddDomainAlias _, AddressingCommand.SetProfile _ -> allowed;
             case AddressingCommand.AddTeamMailbox _, AddressingCommand.ConvertToTeamMailbox _ -> allowed;
             case AddressingCommand.ChangeTeam _, AddressingCommand.EndTeamMailbox _ -> allowed;
             case AddressingCommand.SetSendRight _ -> allowed;

@@ -55,7 +55,15 @@ public record LdapPlan(List<Step> steps, List<String> notes, String held) {
                 (keepsAll ? others : losing).add(entry);
             } else if (user.inLdap() && !adopted.contains(user.address())) {
                 losing.add(new LdapEntry(
-                        id, user.address(), List.of(), LdapEntry.State.MISSING, 0, "", "", user.displayName()));
+                        id,
+                        user.address(),
+                        List.of(),
+                        LdapEntry.State.MISSING,
+                        0,
+                        "",
+                        "",
+                        user.displayName(),
+                        user.profile()));
             }
         });
         int present = losing.size() + others.size();
@@ -104,7 +112,8 @@ public record LdapPlan(List<Step> steps, List<String> notes, String held) {
                             entry.changed(),
                             "",
                             entry.forward(),
-                            entry.displayName());
+                            entry.displayName(),
+                            entry.profile());
                 })
                 .toList();
     }

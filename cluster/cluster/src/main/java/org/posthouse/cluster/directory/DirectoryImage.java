@@ -120,9 +120,12 @@ public record DirectoryImage(
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean receiveOnly,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) String displayName,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> formerly,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean team) {
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean team,
 
+            @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = OmitDefault.class)
+            Profile profile) {
         public User {
+            profile = profile == null ? Profile.NONE : profile;
             storeName = storeName == null ? "" : storeName;
             displayName = displayName == null ? "" : displayName;
             formerly = formerly == null ? List.of() : formerly;
@@ -150,7 +153,8 @@ public record DirectoryImage(
                     false,
                     "",
                     List.of(),
-                    false);
+                    false,
+                    Profile.NONE);
         }
 
         /// One whose mail lies under the address.
@@ -239,7 +243,11 @@ public record DirectoryImage(
 
         /// As one of the cluster's own; a cached password does not count as that.
         public User unlinked() {
-            return ldap.isEmpty() ? this : login("", enabled, signedOut, Optional.empty(), !enabled && takesMail());
+            return ldap.isEmpty()
+                    ? this
+                    : login("", enabled, signedOut, Optional.empty(), !enabled && takesMail())
+                            .withProfile(new Profile(
+                                    profile.title(), profile.phone(), profile.mobile(), !profile.listed(), false));
         }
 
         public User quota(long bytes) {
@@ -252,6 +260,10 @@ public record DirectoryImage(
 
         public User withDisplayName(String name) {
             return with(name, formerly);
+        }
+
+        public User withProfile(Profile now) {
+            return copy(next -> next.profile = now);
         }
 
         User with(String name, List<String> former) {
@@ -307,7 +319,8 @@ public record DirectoryImage(
                     next.receiveOnly,
                     next.displayName,
                     next.formerly,
-                    next.team);
+                    next.team,
+                    next.profile);
         }
 
         /// The components that a copy may change.
@@ -324,6 +337,7 @@ public record DirectoryImage(
             String displayName = User.this.displayName;
             List<String> formerly = User.this.formerly;
             boolean team = User.this.team;
+            Profile profile = User.this.profile;
         }
     }
 

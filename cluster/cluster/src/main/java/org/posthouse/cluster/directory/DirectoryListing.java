@@ -5,7 +5,7 @@ public final class DirectoryListing {
     private DirectoryListing() {}
 
     public static boolean user(DirectoryImage.User user) {
-        return user.enabled() || user.team();
+        return (user.enabled() || user.team()) && user.profile().listed();
     }
 
     public static boolean list(MailingList list) {

@@ -15,20 +15,20 @@ public final class DisplayNames {
 
     /// For names from LDAP and from files, which must not keep a user out. Truncates.
     public static String clean(String text) {
+        return clean(text, CHARACTERS_MAX);
+    }
+
+    static String clean(String text, int charactersMax) {
         String line = BLANKS.matcher(text).replaceAll(" ").strip();
-        return tooLong(line)
-                ? line.substring(0, line.offsetByCodePoints(0, CHARACTERS_MAX)).strip()
+        return line.codePointCount(0, line.length()) > charactersMax
+                ? line.substring(0, line.offsetByCodePoints(0, charactersMax)).strip()
                 : line;
     }
 
     /// Why a typed name is rejected.
     public static Optional<String> objection(String text) {
-        return tooLong(text)
+        return text.codePointCount(0, text.length()) > CHARACTERS_MAX
                 ? Optional.of("a display name has at most " + CHARACTERS_MAX + " characters")
                 : Optional.empty();
-    }
-
-    private static boolean tooLong(String text) {
-        return text.codePointCount(0, text.length()) > CHARACTERS_MAX;
     }
 }

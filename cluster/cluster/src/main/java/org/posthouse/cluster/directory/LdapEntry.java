@@ -2,6 +2,7 @@ package org.posthouse.cluster.directory;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
+import org.posthouse.cluster.OmitDefault;
 
 /// A person as the LDAP directory has them. Addresses are canonical, and in the cluster's domains.
 ///
@@ -17,11 +18,15 @@ public record LdapEntry(
         long changed,
         String virtualServer,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String forward,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) String displayName) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String displayName,
+
+        @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = OmitDefault.class)
+        Profile profile) {
     /// The password was reset, and has to be changed before it counts.
     public static final long RESET = -1;
 
     public LdapEntry {
+        profile = profile == null ? Profile.NONE : profile;
         forward = forward == null ? "" : forward;
         displayName = displayName == null ? "" : displayName;
     }

@@ -93,7 +93,10 @@ public final class LdapMerge {
                 old.ldap().map(LdapAccount::blocked).orElse(!old.enabled()),
                 renamed ? old.address() : known.map(LdapAccount::formerly).orElse(""),
                 created ? entry.forward() : forward(old, entry));
-        User user = (renamed ? old.at(address) : old).linked(account).withDisplayName(entry.displayName());
+        User user = (renamed ? old.at(address) : old)
+                .linked(account)
+                .withDisplayName(entry.displayName())
+                .withProfile(entry.profile().withHidden(old.profile().hidden()));
         boolean unconfirmed = newPassword || (user.needsBind() && !old.needsBind());
         if (unconfirmed || !entry.state().admits()) {
             user = user.withPassword("");

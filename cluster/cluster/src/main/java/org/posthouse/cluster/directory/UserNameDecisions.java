@@ -3,6 +3,8 @@ package org.posthouse.cluster.directory;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.AddressingCommand;
 import org.posthouse.cluster.change.AddressingEvent;
@@ -12,7 +14,7 @@ import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.directory.DirectoryImage.Alias;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 
-/// Decides changes of a user's address and display name.
+/// Decides changes of a user's address, display name and profile.
 public final class UserNameDecisions {
 
     private UserNameDecisions() {}
@@ -34,6 +36,38 @@ public final class UserNameDecisions {
                 .orElseGet(() -> Decision.decided(
                         new Event.UserPut(user.withDisplayName(name)),
                         "user " + user.address() + ": display name " + (name.isEmpty() ? "removed" : "set")));
+    }
+
+    public static Decision setProfile(ClusterImage image, AddressingCommand.SetProfile command) {
+        User user = image.directory().users().get(command.address());
+        List<String> texts = Stream.of(command.title(), command.phone(), command.mobile())
+                .flatMap(Optional::stream)
+                .toList();
+        if (image.featureLevel() < ClusterImage.ACCOUNTS_LEVEL) {
+            return Decision.refused("profiles work after 'posthouse upgrade --finish'");
+        }
+        if (user == null) {
+            return DirectoryDecisions.noUser(command.address());
+        }
+        Profile old = user.profile();
+        if (user.ldap().isPresent() && !texts.isEmpty()) {
+            return DirectoryDecisions.fromLdap("the profile of " + user.address());
+        }
+        if (old.hiddenInLdap() && command.hidden().equals(Optional.of(false))) {
+            return Decision.refused(user.address() + " is hidden by msExchHideFromAddressLists; change that in LDAP");
+        }
+        if (texts.stream().anyMatch(text -> text.codePointCount(0, text.length()) > Profile.CHARACTERS_MAX)) {
+            return Decision.refused("a title or phone number has at most " + Profile.CHARACTERS_MAX + " characters");
+        }
+        var now = new Profile(
+                command.title().map(Profile::clean).orElse(old.title()),
+                command.phone().map(Profile::clean).orElse(old.phone()),
+                command.mobile().map(Profile::clean).orElse(old.mobile()),
+                command.hidden().orElse(old.hidden()),
+                old.hiddenInLdap());
+        return Decision.decided(
+                new Event.UserPut(user.withProfile(now)),
+                "user " + user.address() + ": profile set" + (now.listed() ? "" : "; hidden from the directory"));
     }
 
     public static Decision rename(ClusterImage image, AddressingCommand.RenameUser command) {

@@ -127,7 +127,8 @@ class DirectoryDecisionsTest {
                         false,
                         "",
                         List.of(),
-                        false));
+                        false,
+                        Profile.NONE));
         accepted(new Command.RemoveAlias("post@example.org"));
         accepted(new Command.RemoveUser("anna@example.org"));
         accepted(new Command.RemoveUser("bert@example.org"));

@@ -106,14 +106,19 @@ public record RoomAnswers(RoomCalendar calendar, String room, Instant now) {
 
     /// Says why an event that is stored past scheduling cannot have the room.
     public Optional<String> clash(Meeting event) {
-        FreeBusy own = new FreeBusy(
-                TimeRange.ALWAYS, address -> event.identity(address).equals(room));
         try (var _ = Budget.scope()) {
-            return ItemBudget.attempt(() -> clashes(event.uid(), occurrences(event, own::blocks)).stream()
+            return ItemBudget.attempt(() -> clashes(event.uid(), held(event)).stream()
                             .findFirst()
                             .map(RoomAnswers::reason))
                     .orElse(Optional.of(TOO_MANY));
         }
+    }
+
+    /// Returns the coming occurrences of a stored event that take the room, by their start.
+    public List<Occurrence> held(Meeting event) {
+        var own = new FreeBusy(
+                TimeRange.ALWAYS, address -> event.identity(address).equals(room));
+        return occurrences(event, own::blocks);
     }
 
     private static String reason(Occurrence clash) {

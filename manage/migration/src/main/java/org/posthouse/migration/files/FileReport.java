@@ -50,6 +50,14 @@ public record FileReport(
                 notes);
     }
 
+    public FileReport noting(List<Remark> more) {
+        return of(
+                folders,
+                collections,
+                skipped,
+                Stream.concat(notes.stream(), more.stream()).toList());
+    }
+
     /// For people: the JDK often gives only the file's name.
     static String reason(IOException failure) {
         return switch (failure) {

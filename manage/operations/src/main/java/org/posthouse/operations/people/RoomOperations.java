@@ -5,6 +5,7 @@ import static org.posthouse.admin.Permission.VIEW_PEOPLE;
 import static org.posthouse.operations.Op.Trait.CHANGE;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.posthouse.cluster.ClusterImage;
@@ -25,7 +26,9 @@ import org.posthouse.operations.client.Failures.UnknownNameException;
 import org.posthouse.operations.client.Failures.UsageException;
 import org.posthouse.scheduling.BookingPolicy;
 import org.posthouse.scheduling.People;
+import org.posthouse.scheduling.RoomClashes;
 import org.posthouse.services.text.TextTable;
+import org.posthouse.wire.LogText;
 
 @Topic(
         name = "room",
@@ -132,6 +135,45 @@ public final class RoomOperations {
         public Done run(Invocation call) throws IOException {
             return new UserOperations.Remove(room(call.image(), address).address(), false, false, Optional.empty())
                     .run(call);
+        }
+    }
+
+    @Op(
+            name = "room check",
+            needs = VIEW_PEOPLE,
+            is = Op.Trait.REPORT,
+            help = "List the coming times at which rooms are booked twice, as an import or a restore can leave them.",
+            footer = {"Exit status:", "  0   there are none", "  3   there are some"})
+    record Check(
+            @Arg(value = "ADDRESS", help = "Default: all rooms.")
+            Optional<String> address) implements OperationRequest<List<RoomClashes.Report>> {
+        @Override
+        public List<RoomClashes.Report> run(Invocation call) throws IOException {
+            ClusterImage image = call.image();
+            People people = People.of(image);
+            List<RoomClashes.Report> reports = new ArrayList<>();
+            for (User user : address.isPresent()
+                    ? List.of(room(image, address.get()))
+                    : image.directory().users().values()) {
+                if (people.room(user).isPresent()) {
+                    reports.add(call.control().calls().call(RoomClashes.CALL, user.address()));
+                }
+            }
+            return reports;
+        }
+
+        @Override
+        public Object text(List<RoomClashes.Report> reports) {
+            List<String> lines = reports.stream()
+                    .flatMap(each -> each.lines().stream())
+                    .map(LogText::escaped)
+                    .toList();
+            return lines.isEmpty() ? "No room is booked twice." : String.join("\n", lines);
+        }
+
+        @Override
+        public int exitStatus(List<RoomClashes.Report> reports) {
+            return reports.stream().allMatch(each -> each.clashes().isEmpty()) ? 0 : 3;
         }
     }
 

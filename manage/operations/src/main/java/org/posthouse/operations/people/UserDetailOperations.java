@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.posthouse.cluster.ByteSize;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.AddressingCommand;
@@ -37,6 +38,7 @@ import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.Failures;
+import org.posthouse.operations.client.Failures.UsageException;
 import org.posthouse.operations.people.UserOperations.CurrentUser;
 import org.posthouse.services.text.TextTable;
 import org.posthouse.wire.LogText;
@@ -55,7 +57,11 @@ public final class UserDetailOperations {
             List<String> teamMailboxes,
             List<String> formerAddresses,
             boolean secondFactor,
-            int appPasswords) {}
+            int appPasswords,
+            String title,
+            String phone,
+            String mobile,
+            boolean hidden) {}
 
     @Op(name = "user show", needs = VIEW_PEOPLE, help = "Show a user's name, space used, last login and addresses.")
     record Show(@Arg("ADDRESS") String address) implements OperationRequest<Details> {
@@ -87,7 +93,11 @@ public final class UserDetailOperations {
                     new Delegates().teams(directory, own),
                     user.formerly(),
                     SecondFactors.has(image, user),
-                    AppPassword.of(image.registry(), user).size());
+                    AppPassword.of(image.registry(), user).size(),
+                    user.profile().title(),
+                    user.profile().phone(),
+                    user.profile().mobile(),
+                    !user.profile().listed());
         }
 
         @Override
@@ -95,6 +105,13 @@ public final class UserDetailOperations {
             CurrentUser user = details.user;
             return new TextTable("Address:", user.address())
                     .row("Name:", user.displayName().isEmpty() ? "-" : user.displayName())
+                    .row("Title:", details.title.isEmpty() ? "-" : details.title)
+                    .row(
+                            "Phone:",
+                            joined(Stream.of(details.phone, details.mobile)
+                                    .filter(each -> !each.isEmpty())
+                                    .toList()))
+                    .row("Directory:", details.hidden ? "hidden" : "listed")
                     .row("State:", user.stateText())
                     .row("Virtual server:", user.virtualServer())
                     .row("Quota:", new ByteSize(user.quotaBytes()))
@@ -156,6 +173,40 @@ public final class UserDetailOperations {
             Failures.requireLevel(call.image(), ClusterImage.RULES_LEVEL, "a display name");
             return call.submitFor(
                     image -> new AddressingCommand.SetDisplayName(Accounts.address(image, address), name));
+        }
+    }
+
+    @Op(
+            name = "user profile",
+            needs = MANAGE_PEOPLE,
+            is = CHANGE,
+            help = "Set what the directory shows of a user, or hide the user from it. '' removes a value.")
+    public record SetProfile(
+            @Arg("ADDRESS") String address,
+
+            @Arg(value = "--title TEXT", help = "The job title.")
+            Optional<String> title,
+
+            @Arg(value = "--phone NUMBER", help = "The phone at work.")
+            Optional<String> phone,
+
+            @Arg(value = "--mobile NUMBER", help = "The mobile phone.")
+            Optional<String> mobile,
+
+            @Arg(
+                    value = "--hidden",
+                    is = Arg.Mark.NEGATABLE,
+                    help = "Colleagues cannot find the user. Mail still arrives.")
+            Optional<Boolean> hidden)
+            implements OperationRequest<Done> {
+        @Override
+        public Done run(Invocation call) throws IOException {
+            if (Stream.of(title, phone, mobile, hidden).allMatch(Optional::isEmpty)) {
+                throw new UsageException("give --title, --phone, --mobile, --hidden or --no-hidden");
+            }
+            Failures.requireLevel(call.image(), ClusterImage.ACCOUNTS_LEVEL, "a profile");
+            return call.submitFor(image ->
+                    new AddressingCommand.SetProfile(Accounts.address(image, address), title, phone, mobile, hidden));
         }
     }
 

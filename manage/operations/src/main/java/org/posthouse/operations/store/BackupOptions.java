@@ -18,12 +18,14 @@ import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Node;
 import org.posthouse.cluster.Registry;
+import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.link.Link;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.Failures;
+import org.posthouse.scheduling.RoomClashes;
 import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.Installation;
 import org.posthouse.services.machine.Machine;
@@ -84,7 +86,21 @@ public record BackupOptions(
                 new BackupRequest(given, key, job),
                 progress -> call.tell("... " + progress));
         result.problems().forEach(problem -> call.hint("posthouse: " + LogText.escaped(problem)));
+        for (String clash : RoomClashes.ask(call.control().calls(), user -> restores(job, user))) {
+            result = result.noting(clash);
+        }
         return result;
+    }
+
+    /// Whether a job may have added events to those that a user has.
+    private static boolean restores(BackupRequest.Job job, User user) {
+        return switch (job) {
+            case BackupRequest.RestoreFolders one ->
+                user.address().equals(one.into().isEmpty() ? one.user() : one.into());
+            case BackupRequest.RestoreServer one -> user.virtualServer().equals(one.server());
+            case BackupRequest.RestoreCluster all -> all.inPlace();
+            default -> false;
+        };
     }
 
     private static boolean onlyMissing(BackupRequest.Job job) {

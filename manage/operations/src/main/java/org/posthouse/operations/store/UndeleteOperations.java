@@ -31,6 +31,7 @@ import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.client.Failures.UsageException;
 import org.posthouse.operations.client.TransferClient;
+import org.posthouse.scheduling.RoomClashes;
 import org.posthouse.services.text.Reports;
 import org.posthouse.services.text.Since;
 import org.posthouse.services.text.TextTable;
@@ -190,7 +191,13 @@ public final class UndeleteOperations {
                 throw new UsageException("say which: --folder, --since, --words, --id or --all");
             }
             try (var _ = which.pauseMoves(call)) {
-                return restore(which.account(call));
+                Account account = which.account(call);
+                Done done = restore(account);
+                List<String> clashes = RoomClashes.ask(
+                        call.control().calls(), user -> user.storedAs().equals(account.owner()));
+                return clashes.isEmpty()
+                        ? done
+                        : new Done(done.message() + "; " + LogText.escaped(String.join("; ", clashes)));
             }
         }
 

@@ -3,6 +3,8 @@ package org.posthouse.calendars.format;
 import com.github.mangstadt.vinnie.io.VObjectPropertyValues;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.posthouse.cluster.directory.Profile;
 import org.posthouse.wire.budget.Budget;
 
 /// Checks and makes vCards.
@@ -34,18 +36,24 @@ public final class ContactCards {
         return new ItemFacts(uid, card.name(), TimeRange.ALWAYS);
     }
 
-    /// A card of version 3 with a name and an address.
-    public static String of(String uid, String name, String address) {
+    /// A card of version 3 for the directory.
+    public static String of(String uid, String name, String address, Profile profile) {
         int blank = name.lastIndexOf(' ');
         List<String> names = name.contains(",")
                 ? List.of(name.split(", *", 2))
                 : List.of(name.substring(blank + 1), name.substring(0, Math.max(0, blank)));
-        List<VProperty> properties = List.of(
-                new VProperty("VERSION", "3.0"),
-                new VProperty("UID", uid),
-                new VProperty("FN", VObjectPropertyValues.escape(name)),
-                new VProperty("N", VObjectPropertyValues.writeSemiStructured(names, true, true) + ";;;"),
-                new VProperty("EMAIL", Map.of("TYPE", "INTERNET,WORK"), VObjectPropertyValues.escape(address)));
+        List<VProperty> properties = Stream.of(
+                        new VProperty("VERSION", "3.0"),
+                        new VProperty("UID", uid),
+                        new VProperty("FN", VObjectPropertyValues.escape(name)),
+                        new VProperty("N", VObjectPropertyValues.writeSemiStructured(names, true, true) + ";;;"),
+                        new VProperty("EMAIL", Map.of("TYPE", "INTERNET,WORK"), VObjectPropertyValues.escape(address)),
+                        new VProperty("TITLE", VObjectPropertyValues.escape(profile.title())),
+                        new VProperty(
+                                "TEL", Map.of("TYPE", "WORK,VOICE"), VObjectPropertyValues.escape(profile.phone())),
+                        new VProperty("TEL", Map.of("TYPE", "CELL"), VObjectPropertyValues.escape(profile.mobile())))
+                .filter(property -> !property.value().isEmpty())
+                .toList();
         return new VComponent("VCARD", properties, List.of()).text();
     }
 }

@@ -3,6 +3,7 @@ package org.posthouse.calendars.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.posthouse.cluster.directory.Profile;
 import org.posthouse.testkit.DavTexts;
 
 class ContactCardsTest {
@@ -44,7 +45,8 @@ class ContactCardsTest {
 
     @Test
     void aNameStaysText() {
-        VComponent card = ContactCards.parse(ContactCards.of("a", "Berg, Jo;nas\nTEL:1", "j@example.org"));
+        VComponent card =
+                ContactCards.parse(ContactCards.of("a", "Berg, Jo;nas\nTEL:1", "j@example.org", Profile.NONE));
         assertThat(card.first("TEL")).isEmpty();
         assertThat(card.value("N").orElseThrow()).startsWith("Berg;Jo\\;nas");
     }
