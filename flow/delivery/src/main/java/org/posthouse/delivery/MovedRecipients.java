@@ -26,8 +26,9 @@ public record MovedRecipients(Set<String> users) {
 
     static boolean hasLeft(MailStore store, String user) {
         return FolderAddress.of(user)
-                .map(address -> store.users().publicFoldersMoved()
-                        && new PublicFolders(store).byAddress(address).isEmpty())
+                .map(address ->
+                        (store.users().publicFoldersMoved() || store.numbers().isListedElsewhere(address))
+                                && new PublicFolders(store).byAddress(address).isEmpty())
                 .orElseGet(() -> store.numbers().hasLeft(user));
     }
 

@@ -194,8 +194,8 @@ final class LocalStore implements MailStore {
     public ObjectNumbers numbers() {
         return new ObjectNumbers(source) {
             @Override
-            protected boolean isListedElsewhere(String user) {
-                return names.serverOf(user)
+            public boolean isListedElsewhere(String address) {
+                return names.serverOf(address)
                         .filter(server -> !server.equals(virtualServer))
                         .isPresent();
             }

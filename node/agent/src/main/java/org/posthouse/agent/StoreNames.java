@@ -89,10 +89,12 @@ final class StoreNames {
         }
     }
 
-    Optional<String> serverOf(String user) {
+    /// Of a user or a public folder.
+    Optional<String> serverOf(String address) {
         DirectoryImage image = directory.get();
-        return Optional.ofNullable(image.users().get(image.currentAddress(user)))
-                .map(User::virtualServer);
+        return Optional.ofNullable(image.users().get(image.currentAddress(address)))
+                .map(User::virtualServer)
+                .or(() -> Optional.ofNullable(image.aliases().get(address)).flatMap(DirectoryImage.Alias::folderHome));
     }
 
     /// Whether somebody who was known by a name in the store still has the address, and may log in.

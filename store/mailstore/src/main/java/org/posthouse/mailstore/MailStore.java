@@ -62,6 +62,20 @@ public interface MailStore {
     /// One mailbox. `INBOX` in any case means the same; other names are compared exactly.
     Optional<Mailbox> mailbox(String user, String name);
 
+    /// The same for a user whom the directory has here, so that a folder which a move hides is not taken for missing.
+    ///
+    /// @throws StoreException [StoreException#moving] while the user's mail is hidden
+    default Optional<Mailbox> mailboxUnlessMoving(String user, String name) {
+        Optional<Mailbox> found = mailbox(user, name);
+        if (found.isPresent() || Mailbox.communal(user)) {
+            return found;
+        }
+        if (numbers().isHidden(user)) {
+            throw StoreException.moving();
+        }
+        return mailbox(user, name); // A move may have ended meanwhile.
+    }
+
     /// The mailbox with this id, also after a rename.
     Optional<Mailbox> mailbox(long mailboxId);
 

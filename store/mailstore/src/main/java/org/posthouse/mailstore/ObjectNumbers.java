@@ -101,8 +101,14 @@ public class ObjectNumbers {
                 || (mark.attempt() == 0 && isListedElsewhere(user));
     }
 
-    /// Whether the directory, which a store alone does not know, has a user on another virtual server.
-    protected boolean isListedElsewhere(String user) {
+    /// Whether a user's mail has left, or is still arriving.
+    boolean isHidden(String user) {
+        return hasLeft(user) || mark(user).state() == MoveMark.State.INCOMING;
+    }
+
+    /// Whether the directory, which a store alone does not know, has a user or a public folder on another virtual
+    /// server.
+    public boolean isListedElsewhere(String address) {
         return false;
     }
 

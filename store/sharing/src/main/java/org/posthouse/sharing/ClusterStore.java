@@ -144,6 +144,9 @@ final class ClusterStore extends ForwardingStore {
 
     @Override
     public Optional<Mailbox> mailbox(String owner, String name) {
+        if (!owner.equals(user) && stores.servers().serverOf(owner).equals(Optional.of(home))) {
+            return own.mailboxUnlessMoving(owner, name);
+        }
         return locate(owner, name)
                 .flatMap(where ->
                         at(where.server()).mailbox(owner, where.name()).map(found -> shown(where.server(), found)));
