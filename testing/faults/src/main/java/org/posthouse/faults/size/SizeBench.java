@@ -77,6 +77,9 @@ public final class SizeBench implements Callable<Integer> {
     @Option(names = "--rounds", description = "Failovers and reboots at each size.")
     private int rounds = 5;
 
+    @Option(names = "--reboot-rate", description = "Messages a second that arrive during the reboots.")
+    private int rebootRate = 70;
+
     @Option(names = "--link-megabits", description = "Rate of the link over which a node is refilled.")
     private int megabits = 1_000;
 
@@ -168,7 +171,7 @@ public final class SizeBench implements Callable<Integer> {
             machines.keep();
             SizeCluster cluster = new SizeCluster(machines, mail(scale), Duration.ofSeconds(waitSeconds), report);
             cluster.fill(results.column(scale));
-            SizeReboots.measure(cluster, results.column(scale), rounds, seed);
+            SizeReboots.measure(cluster, results.column(scale), rounds, rebootRate, seed);
         }
     }
 

@@ -17,16 +17,16 @@ final class SizeReboots {
     static final int NODES = 4;
     static final int VIRTUAL_SERVERS = 3;
 
-    private static final Load.Pace PACE = new Load.Pace(4, 70, 4_000);
     private static final Duration DOWN = Duration.ofSeconds(5);
 
     private SizeReboots() {}
 
-    static void measure(SizeCluster cluster, Column column, int rounds, long seed) throws IOException {
+    static void measure(SizeCluster cluster, Column column, int rounds, int perSecond, long seed) throws IOException {
+        Load.Pace pace = new Load.Pace(4, perSecond, 4_000);
         Figures megabytes = new Figures();
         double longest = 0;
         int replicas = 0;
-        try (Load load = Load.start(cluster.machines, new Ledger(), PACE, seed)) {
+        try (Load load = Load.start(cluster.machines, new Ledger(), pace, seed)) {
             for (int round = 0; round < rounds; round++) {
                 ClusterStatus before = cluster.awaitSafe();
                 String owner =
@@ -44,7 +44,7 @@ final class SizeReboots {
                         owner,
                         Processes.cpuMillis(cluster.machines.pid(owner)) / 1e3,
                         load.between(begun, System.nanoTime()).size() / reboot.seconds(),
-                        PACE.perSecond());
+                        pace.perSecond());
                 megabytes.add(reboot.megabytes());
                 longest = Math.max(longest, reboot.seconds());
                 replicas += reboot.newReplicas();
