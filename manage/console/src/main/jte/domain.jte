@@ -1,4 +1,5 @@
 @import static org.posthouse.admin.Permission.MANAGE_CLUSTER
+@import static org.posthouse.admin.Permission.MANAGE_TENANT
 @import static org.posthouse.admin.Permission.VIEW_CLUSTER
 @import java.util.Map
 @import java.util.Optional
@@ -11,7 +12,7 @@
 @param Optional<DomainFooter> footer
 !{var which = Map.of("domain", domain.name());}
 @template.domainLayout(frame = frame, domain = domain, body = @`
-  @if(frame.may(MANAGE_CLUSTER))
+  @if(frame.may(MANAGE_TENANT))
     <div class="columns">
       @template.part.card(title = "Postmaster", lead = "Gets the mail for postmaster@ and abuse@.", body = @`
         @template.action(frame = frame, operation = DomainOperations.Prop.class, path = "/addresses/domain",
@@ -26,6 +27,14 @@
         `)
       `)
     </div>
+  @endif
+  @if(frame.may(MANAGE_CLUSTER))
+    @template.part.card(title = "Tenant", lead = "Its users are walled off from those of other tenants.", body = @`
+      @template.action(frame = frame, operation = DomainOperations.Prop.class, path = "/addresses/domain",
+          with = Map.of("domain", domain.name(), "property", "tenant"), submit = "Set the tenant", body = @`
+        @template.part.field(label = "Tenant", name = "value", value = domain.tenant(), required = false, hint = "Leave it empty for none.")
+      `)
+    `)
     @template.part.card(title = "Footer", lead = "Added to outgoing mail, unless that is signed or encrypted.", body = @`
       @template.action(frame = frame, operation = FooterOperations.Replace.class, with = which, submit = "Set the footer", body = @`
         <div class="columns">
@@ -40,7 +49,7 @@
             confirm = "Remove the footer of " + domain.name() + "?")
       @endif
     `)
-  @else
+  @elseif(!frame.may(MANAGE_TENANT))
     <div class="card">
       <dl>
         <dt>Postmaster</dt><dd>${domain.postmaster().isEmpty() ? "the first user" : domain.postmaster()}</dd>

@@ -23,8 +23,8 @@
       @template.part.form(action = "/access/tokens", submit = "Create token", body = @`
         <div class="fields">
           @template.part.field(label = "Name", name = "name")
-          @template.part.select(label = "Scope", name = "scope", options = List.of("metrics", "read-only", "help-desk", "compliance", "domain", "cluster"))
-          @template.part.field(label = "Domains, if limited", name = "domain", required = false)
+          @template.part.select(label = "Scope", name = "scope", options = List.of("metrics", "read-only", "help-desk", "compliance", "domain", "tenant", "cluster"))
+          @template.part.field(label = "Domains or tenant, if limited", name = "domain", required = false)
           @template.part.field(label = "Days", name = "days", type = "number", value = "90")
         </div>
       `)

@@ -62,7 +62,10 @@ export const blank = (picture, text) => h('div.blank', icon(picture), h('p', tex
 export const card = (title, lead, ...content) =>
   h('div.card', title && h('h2', title), lead && h('p.muted.lead', lead), content);
 
-export const logo = () => h('span.logo', icon('house'));
+/** A tenant's name and logo, under its host name. */
+export const brand = JSON.parse(document.getElementById('brand')?.textContent ?? '{"name": "Posthouse"}');
+
+export const logo = () => brand.logo ? h('img.own-logo', {src: brand.logo, alt: ''}) : h('span.logo', icon('house'));
 
 export const nameOf = person => person?.name?.trim() || person?.email || t('unknownSender');
 

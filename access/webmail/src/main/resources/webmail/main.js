@@ -1,5 +1,5 @@
 // Starts the page and follows the route. What this file imports is all that loads before the list shows.
-import {blank, h, preference, toast} from './dom.js';
+import {blank, brand, h, preference, toast} from './dom.js';
 import {folderById, folderByRole, folderEvents, foldersOf, loadFolders} from './folders.js';
 import {Refusal, connect, ownAccount, preloads, session} from './jmap.js';
 import {drawList, list} from './list.js';
@@ -19,7 +19,7 @@ function drawFolders() {
   const {page, section} = route();
   const title = section ? t(`section.${section}`)
     : page ? t(page === 'quarantine' ? 'page.quarantine' : 'settings') : view.title;
-  document.title = `${unread ? `(${unread}) ` : ''}${title} – Posthouse`;
+  document.title = `${unread ? `(${unread}) ` : ''}${title} – ${brand.name}`;
   drawSidebar();
 }
 
@@ -93,5 +93,5 @@ addEventListener('click', event => {
 document.documentElement.dataset.theme = preference('theme');
 start().catch(failure => {
   if (app.isConnected) throw failure;
-  document.body.prepend(h('main.alone', h('h1', 'Posthouse'), blank('junk', failure.message)));
+  document.body.prepend(h('main.alone', h('h1', brand.name), blank('junk', failure.message)));
 });

@@ -2,7 +2,7 @@
 // The column with the folders and labels; a drawer on narrow screens.
 import {html, render} from 'lit-html';
 import {repeat} from 'lit-html/directives/repeat.js';
-import {commandButton, fill, h, icon, logo, preference} from './dom.js';
+import {brand, commandButton, fill, h, icon, logo, preference} from './dom.js';
 import {accountName, accounts, foldersOf, hasRole, mayCreateTopLevel, pictureOf} from './folders.js';
 import {ownAccount, session, unavailable} from './jmap.js';
 import {labelHue, labelName, ownLabels} from './labels.js';
@@ -22,7 +22,7 @@ const switcher = h('div.switcher');
 const visited = {};
 
 export const sidebar = h('nav.sidebar', {'aria-label': t('folders')},
-  h('div.brand', logo(), 'Posthouse', commandButton('drawer', 'close', t('close'), {class: 'narrow'})),
+  h('div.brand', logo(), brand.name, commandButton('drawer', 'close', t('close'), {class: 'narrow'})),
   switcher,
   h('button.primary.write', {'data-command': 'write'}, icon('write'), t('write')),
   tree,

@@ -1,6 +1,6 @@
 // Signing in. It covers the page and leaves it as it is, so an ended session costs nothing that was being written.
 import {form} from './dialogs.js';
-import {checkbox, field, h, logo} from './dom.js';
+import {brand, checkbox, field, h, logo} from './dom.js';
 import {Refusal, request, session} from './jmap.js';
 import {knows, t} from './words.js';
 
@@ -32,7 +32,7 @@ export function signIn() {
     'aria-label': t('signIn'),
     oncancel: event => event.preventDefault(),
     onclose: () => cover.isConnected && cover.showModal(),
-  }, h('div.brand', logo(), 'Posthouse'), card);
+  }, h('div.brand', logo(), brand.name), card);
   const {promise, resolve} = Promise.withResolvers();
 
   function askPassword(problem) {

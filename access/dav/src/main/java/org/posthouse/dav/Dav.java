@@ -89,7 +89,7 @@ public final class Dav {
                 guest,
                 scheduler,
                 people,
-                Optional.of(directory).filter(_ -> !people.directorySearch().equals("off")),
+                Optional.of(directory).filter(_ -> people.searches(user)),
                 quotas.applyAsLong(collections.user()),
                 scheduler.clock().instant());
     }

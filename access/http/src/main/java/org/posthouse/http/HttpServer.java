@@ -124,6 +124,11 @@ public final class HttpServer {
         return (request.isSecure() ? "https://" : "http://") + request.authority();
     }
 
+    /// Returns the host name that the client has asked for, without the port.
+    public static String host(ServerRequest request) {
+        return request.authority().replaceFirst(":\\d+$", "");
+    }
+
     /// Serves plain HTTP on a free port of the loopback address, for tests.
     public Listener listenOnLoopback() throws IOException {
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);

@@ -71,6 +71,11 @@ public final class WebAccess {
         signedIn = listener;
     }
 
+    /// Returns this node's image, which may be a little old.
+    public ClusterImage image() {
+        return node.image();
+    }
+
     public SignIn signIn() {
         return signIn;
     }

@@ -14,6 +14,8 @@ import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.WebResource;
 import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.cluster.directory.ProviderScopes;
+import org.posthouse.cluster.directory.Tenants;
 import org.posthouse.directory.AddressClaim;
 import org.posthouse.directory.Directory;
 import org.posthouse.http.QuorumReader.Read;
@@ -157,15 +159,15 @@ public final class WebmailSignIn {
                 && !access.administration.hasRoleNow(image, user);
     }
 
-    /// Whether there is a provider to sign in with.
-    public boolean offersOpenId() {
-        return OpenIdClient.of(access.node.image()).isPresent();
+    /// Whether there is a provider to sign in with, on the page of a host name.
+    public boolean offersOpenId(String host) {
+        return clientAt(host).isPresent();
     }
 
     /// Sends the browser to the provider.
-    public OpenIdFlow.Begun toOpenId(String redirectUri) {
+    public OpenIdFlow.Begun toOpenId(String host, String redirectUri) {
         try {
-            return openId.begin(client(), redirectUri);
+            return openId.begin(client(host), redirectUri);
         } catch (IOException e) {
             LOG.warn("OpenID sign-in is unavailable: {}", e.getMessage());
             throw new Problem(503, "the OpenID provider is unavailable");
@@ -176,11 +178,12 @@ public final class WebmailSignIn {
     ///
     /// @throws Problem 403 if the provider vouches for nobody, 404 if for somebody who has no mail here, 409 if
     ///     not for the address, 503 if it is away
-    public String withOpenId(OpenIdFlow.Returned returned, Browser browser) throws IOException {
+    public String withOpenId(String host, OpenIdFlow.Returned returned, Browser browser) throws IOException {
         String name;
+        OpenIdClient client = client(host);
         try {
-            OpenIdClient client = client();
-            name = openId.finish(client, AddressClaim.of(client.provider(), access.node.image()), returned);
+            name = openId.finish(
+                    client, AddressClaim.of(client.provider(), access.node.image(), client.scope()), returned);
         } catch (AddressClaim.UnverifiedException e) {
             LOG.warn("Single sign-on refused: {}", e.getMessage());
             AccessLog.webLogin(AccessLog.Result.FAILED, browser.client(), OPENID, "");
@@ -193,7 +196,9 @@ public final class WebmailSignIn {
             throw new Problem(refused ? 403 : 503, "the OpenID provider has not signed you in");
         }
         Read read = newest(); // brings this node's directory up to date
-        Optional<User> user = directory.named(name).filter(User::enabled);
+        Optional<User> user = directory.named(name).filter(User::enabled).filter(found -> ProviderScopes.ofOidc(
+                        read.image().directory(), found.address())
+                .equals(client.scope()));
         if (user.isEmpty()) {
             AccessLog.webLogin(AccessLog.Result.FAILED, browser.client(), OPENID, name);
             throw new Problem(404, LogText.quoted(name) + " has no mailbox here");
@@ -225,9 +230,13 @@ public final class WebmailSignIn {
         }
     }
 
-    private OpenIdClient client() {
-        return OpenIdClient.of(access.node.image())
-                .orElseThrow(() -> new Problem(503, "no OpenID provider is set for webmail"));
+    private Optional<OpenIdClient> clientAt(String host) {
+        ClusterImage image = access.node.image();
+        return OpenIdClient.of(image, ProviderScopes.ofOidc(Tenants.ofHost(image.directory(), host)));
+    }
+
+    private OpenIdClient client(String host) {
+        return clientAt(host).orElseThrow(() -> new Problem(503, "no OpenID provider is set for webmail"));
     }
 
     private Read newest() {

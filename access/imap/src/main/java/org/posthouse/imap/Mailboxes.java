@@ -63,8 +63,13 @@ public final class Mailboxes {
     }
 
     /// Whether the user may do everything with what this server shares.
-    public boolean administers() {
+    private boolean administers() {
         return sharing.administers().test(user);
+    }
+
+    /// Whether the user also administers what all of this server's users see, which no tenant's user does.
+    public boolean administersServer() {
+        return administers() && !store.apart(user, "");
     }
 
     /// Whether the user may do everything with what this or another server shares.
@@ -76,7 +81,7 @@ public final class Mailboxes {
     }
 
     private boolean administers(Mailbox mailbox) {
-        if (!mailbox.user().equals(Mailbox.SHARED)) {
+        if (!mailbox.user().equals(Mailbox.SHARED) || store.isWalledOff(mailbox, user)) {
             return false;
         }
         return ClusterStores.isRemote(mailbox.id())
@@ -93,6 +98,9 @@ public final class Mailboxes {
     public Rights rights(Mailbox mailbox) {
         if (mailbox.isPublic()) {
             return folders.rights(mailbox, user);
+        }
+        if (store.isWalledOff(mailbox, user)) {
+            return Rights.NONE;
         }
         return administers(mailbox) ? Rights.ALL : mailbox.acl().of(user, mailbox.user());
     }
@@ -164,7 +172,7 @@ public final class Mailboxes {
 
     /// Where a new mailbox of a name would be, if the user may make one there: that needs `k` on the nearest one above
     /// (RFC 4314 section 4), which the top level of one's own or a team's mail and, for those who administer it,
-    // what is shared do without.
+    /// what is shared do without.
     public Place forNew(String name) {
         // A client says with a trailing separator that it will create names below (RFC 3501 section 6.3.3).
         boolean announces = name.length() > 1 && name.charAt(name.length() - 1) == MailboxNames.SEPARATOR;
@@ -172,6 +180,9 @@ public final class Mailboxes {
         Place place = takesPublicName(wanted) ? Namespaces.place(user, wanted) : place(wanted);
         if (place == null || !MailboxNames.fits(place.name())) {
             throw new No("CANNOT", "Invalid mailbox name");
+        }
+        if (store.apart(Mailbox.home(place.owner(), place.name()), user)) {
+            throw new No("NOPERM", "No permission to create mailboxes there");
         }
         String above = place.name();
         for (int slash = above.lastIndexOf(MailboxNames.SEPARATOR); slash > 0; ) {

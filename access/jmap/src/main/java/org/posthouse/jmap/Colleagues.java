@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -43,20 +44,20 @@ public final class Colleagues {
 
     /// The identifiers of the first that a user may see and that match all words of a text.
     public List<String> find(String user, String text) {
-        String reach = scope.get();
+        Predicate<String> seen = seenBy(user);
         String start = text.strip().toLowerCase(Locale.ROOT);
         List<String> sought = Stream.of(words(text).split(" "))
                 .filter(word -> !word.isEmpty())
                 .limit(WORDS_MAX)
                 .map(word -> " " + word)
                 .toList();
-        if (reach.equals("off") || sought.isEmpty()) {
+        if (isOff(user) || sought.isEmpty()) {
             return List.of();
         }
         return entries().stream()
                 .filter(entry ->
                         entry.address.startsWith(start) || sought.stream().allMatch(entry.words::contains))
-                .filter(entry -> sees(reach, user, entry.address))
+                .filter(entry -> seen.test(entry.address))
                 .limit(FOUND_MAX)
                 .map(Entry::identifier)
                 .toList();
@@ -65,14 +66,21 @@ public final class Colleagues {
     /// The display name of somebody whom a user may see.
     public Optional<String> name(String user, String address) {
         return Optional.ofNullable(directory.get().users().get(address))
-                .filter(found -> DirectoryListing.user(found) && sees(scope.get(), user, address))
+                .filter(found -> DirectoryListing.user(found)
+                        && !isOff(user)
+                        && seenBy(user).test(address))
                 .map(DirectoryImage.User::displayName)
                 .filter(name -> !name.isEmpty());
     }
 
-    private static boolean sees(String reach, String user, String address) {
-        return reach.equals("cluster")
-                || (reach.equals("domain") && address.endsWith(user.substring(user.lastIndexOf('@'))));
+    private boolean isOff(String user) {
+        return DirectoryListing.search(directory.get(), scope.get(), user).equals("off");
+    }
+
+    private Predicate<String> seenBy(String user) {
+        DirectoryImage image = directory.get();
+        String ofCluster = scope.get();
+        return address -> DirectoryListing.colleagues(image, ofCluster, user, address);
     }
 
     @SuppressWarnings("ReferenceEquality")

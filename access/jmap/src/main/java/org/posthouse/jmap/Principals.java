@@ -35,8 +35,15 @@ public final class Principals {
         }
     }
 
-    /// Whether it is `anyone` or a user.
-    public static boolean exists(JmapCluster cluster, String identifier) {
-        return identifier.equals(Acl.ANYONE) || cluster.user(identifier).equals(Optional.of(identifier));
+    /// Whether it is `anyone` or a user of the caller's tenant.
+    public static boolean exists(Call call, String identifier) {
+        return identifier.equals(Acl.ANYONE) || user(call, identifier).equals(Optional.of(identifier));
+    }
+
+    /// Finds a user of the caller's tenant by an address.
+    public static Optional<String> user(Call call, String address) {
+        JmapCaller caller = call.caller();
+        return call.accounts().cluster().user(address).filter(found -> !caller.store()
+                .apart(found, caller.user()));
     }
 }

@@ -55,6 +55,7 @@ class ColleaguesTest {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 

@@ -104,7 +104,7 @@ class ContactsTest {
                 () -> people,
                 new DirectoryBooks(Photos.NONE),
                 _ -> List.of(),
-                () -> true,
+                _ -> true,
                 () -> true,
                 InstantSource.system(),
                 indexBytesMax));

@@ -144,6 +144,7 @@ class SubmissionTest extends WritingFixture {
                 new TreeMap<>(Map.of(ann.address(), 1)),
                 null,
                 null,
+                null,
                 null);
         String email = draft(toBob());
         submit(email, envelope(alias, "a@far.example"), "");
@@ -253,7 +254,8 @@ class SubmissionTest extends WritingFixture {
                 new Event.UserPut(directory.users().get(ann.address()).withDisplayName("Ann Lee")));
         assertThat(ann.call("Identity/get", "{}").get("state")).isNotEqualTo(before);
 
-        directory = directory.with(new Event.DomainAdded(new DirectoryImage.Domain("brand.example", "", domain)));
+        directory =
+                directory.with(new Event.DomainAdded(new DirectoryImage.Domain("brand.example").withAliasOf(domain)));
         ann.call("Identity/set", "{update: {%s: {name: 'Annie'}}}", identity());
         JsonNode all = ann.call("Identity/get", "{}");
         assertThat(all.findValuesAsText("email")).containsExactly(ann.address(), alias, "ann@brand.example");

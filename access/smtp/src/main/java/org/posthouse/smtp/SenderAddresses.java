@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.directory.Tenants;
 import org.posthouse.directory.Delegates;
 
 /// Lists the addresses under which a user may send, for a client to offer them.
@@ -29,16 +30,19 @@ public final class SenderAddresses {
 
     /// The user's address, the aliases that lead to it, and its forms in alias domains. No catch-all.
     public List<String> of(String user) {
+        DirectoryImage image = directory.get();
         Map<String, List<String>> aliases = aliases();
         List<String> found = new ArrayList<>(List.of(user));
         for (int at = 0; at < found.size(); at++) {
             for (String alias : aliases.getOrDefault(found.get(at), List.of())) {
-                if (found.size() < ADDRESSES_MAX && !alias.startsWith("@") && !found.contains(alias)) {
+                if (found.size() < ADDRESSES_MAX
+                        && !alias.startsWith("@")
+                        && !found.contains(alias)
+                        && !Tenants.apart(image, alias, user)) {
                     found.add(alias);
                 }
             }
         }
-        DirectoryImage image = directory.get();
         image.domains().values().stream()
                 .filter(domain -> !domain.aliasOf().isEmpty())
                 .map(domain -> user.substring(0, user.lastIndexOf('@') + 1) + domain.name())

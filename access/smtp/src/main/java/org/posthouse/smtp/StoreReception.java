@@ -13,6 +13,7 @@ import org.posthouse.delivery.Answer;
 import org.posthouse.delivery.DeliveryHead;
 import org.posthouse.delivery.Envelope;
 import org.posthouse.delivery.Likeness;
+import org.posthouse.delivery.MovedRecipients;
 import org.posthouse.delivery.Quotas;
 import org.posthouse.delivery.RecipientPlace;
 import org.posthouse.delivery.Targets;
@@ -176,12 +177,19 @@ public final class StoreReception extends DirectoryReception implements AutoClos
                     StoreDelivery.likeness(heard.likeness(), envelope.everybody(), heard.apart(), clientRepeats.get());
             delivery.caller(hungUp, heard.likeness().content());
             DeliveryHead head = DeliveryHead.of(envelope, 0);
-            if (!head.onward().isEmpty()
-                    && steps.outgoing().refusal(virtualServer).isPresent()) {
+            MovedRecipients queued = MovedRecipients.ofOtherTenants(store, head);
+            Optional<Answer> noQueue = head.onward().isEmpty() && !queued.anyIn(head)
+                    ? Optional.empty()
+                    : steps.outgoing().refusal(virtualServer);
+            if (noQueue.isPresent() && queued.anyIn(head)) {
+                heard.lost();
+                return noQueue.get();
+            }
+            if (noQueue.isPresent()) {
                 head = head.unconfirmed();
             }
             Answer answer =
-                    switch (delivery.finish(head, likeness)) {
+                    switch (delivery.finish(head, likeness, queued)) {
                         case StoreDelivery.Outcome.Answered(Answer told) -> told;
                         case StoreDelivery.Outcome.Retry _ -> Answer.TRY_LATER;
                     };

@@ -34,8 +34,10 @@ record SignInApi(WebmailSignIn signIn) {
 
     private void me(PageCall call) {
         Optional<WebmailSignIn.Reader> found = signIn.find(call.secret());
-        ObjectNode json =
-                PageCall.JSON.objectNode().put("signedIn", found.isPresent()).put("openId", signIn.offersOpenId());
+        ObjectNode json = PageCall.JSON
+                .objectNode()
+                .put("signedIn", found.isPresent())
+                .put("openId", signIn.offersOpenId(HttpServer.host(call.request())));
         found.ifPresent(reader -> json.put("address", reader.user().address())
                 .put("expires", PageCall.time(reader.session().expires()))
                 .put("byOpenId", reader.session().byOpenId()));
@@ -82,7 +84,7 @@ record SignInApi(WebmailSignIn signIn) {
     }
 
     private void toProvider(PageCall call) {
-        OpenIdFlow.Begun begun = signIn.toOpenId(callback(call));
+        OpenIdFlow.Begun begun = signIn.toOpenId(HttpServer.host(call.request()), callback(call));
         String kept = (call.query("remember").equals("1") ? REMEMBER : "") + begun.pending();
         MailCookie.set(call.response(), OPENID_COOKIE, kept, Optional.of(OPENID_WITHIN));
         call.redirect(begun.location());
@@ -95,7 +97,7 @@ record SignInApi(WebmailSignIn signIn) {
                 call.request().query().names().stream().collect(Collectors.toMap(name -> name, call::query));
         Browser browser = browser(call, kept.startsWith(REMEMBER));
         var returned = new OpenIdFlow.Returned(callback(call), kept.replace(REMEMBER, ""), query);
-        setCookie(call, signIn.withOpenId(returned, browser), browser);
+        setCookie(call, signIn.withOpenId(HttpServer.host(call.request()), returned, browser), browser);
         signIn.signOut(call.secret()); // the session whose cookie has just been replaced
         call.redirect(HOME);
     }

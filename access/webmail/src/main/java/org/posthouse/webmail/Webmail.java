@@ -17,7 +17,7 @@ public final class Webmail {
     public static HttpService pages(WebAccess access, OwnOperations operations) {
         return rules -> {
             new AccountApi(access, operations).routing(rules);
-            new WebmailPages().routing(rules);
+            new WebmailPages(access::image).routing(rules);
         };
     }
 

@@ -26,11 +26,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.jar.JarEntry;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.GZIPOutputStream;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.directory.Tenant;
+import org.posthouse.cluster.directory.Tenants;
+import org.posthouse.http.HttpServer;
 import org.posthouse.http.Problem;
 import org.posthouse.wire.JsonMappers;
 
@@ -40,6 +45,7 @@ import org.posthouse.wire.JsonMappers;
 public final class WebmailPages implements HttpService {
     private static final String FOLDER = "webmail/";
     private static final String PAGE = "index.html";
+    private static final String PRODUCT = "Posthouse";
     private static final String DEFAULT_LANGUAGE = "en";
     private static final Pattern LANGUAGE = Pattern.compile("languages/(.+)\\.json");
     private static final Pattern GZIP = Pattern.compile("(?i)\\bgzip\\b(?!\\s*;\\s*q=0(\\.0*)?\\s*(,|$))");
@@ -96,10 +102,16 @@ public final class WebmailPages implements HttpService {
         static final Site SITE = load();
     }
 
+    private final Supplier<ClusterImage> image;
+
+    public WebmailPages(Supplier<ClusterImage> image) {
+        this.image = image;
+    }
+
     @Override
     public void routing(HttpRules rules) {
-        rules.get("/mail", WebmailPages::page)
-                .get("/mail/", WebmailPages::page)
+        rules.get("/mail", this::page)
+                .get("/mail/", this::page)
                 // A service worker covers only the folder that it is in, and its address must not change.
                 .get(
                         "/mail/worker.js",
@@ -109,9 +121,24 @@ public final class WebmailPages implements HttpService {
         new PdfViewer().routing(rules);
     }
 
-    private static void page(ServerRequest request, ServerResponse response) {
+    private void page(ServerRequest request, ServerResponse response) throws IOException {
+        ClusterImage now = image.get();
+        Optional<Tenant> tenant = Tenants.ofHost(now.directory(), HttpServer.host(request));
+        Content page = Loaded.SITE.pages().get(language(request, tenant));
         response.header("Content-Security-Policy", POLICY);
-        Loaded.SITE.pages().get(language(request)).send(request, response);
+        (tenant.isPresent() ? branded(page, tenant.get(), now) : page).send(request, response);
+    }
+
+    /// The logo is part of the page, so that it shows from the first paint.
+    private static Content branded(Content page, Tenant tenant, ClusterImage image) throws IOException {
+        String name = tenant.displayName().isEmpty() ? PRODUCT : tenant.displayName();
+        ObjectNode brand = JsonMappers.DATA.createObjectNode().put("name", name);
+        image.registry().get(Tenant.LOGOS, tenant.name()).ifPresent(logo -> brand.put("logo", logo.value()));
+        String head = "<title>" + name.replace("&", "&amp;").replace("<", "&lt;") + "</title>\n"
+                + "<script type=\"application/json\" id=\"brand\">"
+                + brand.toString().replace("<", "\\u003c") + "</script>";
+        String text = new String(page.plain(), UTF_8).replace("<title>" + PRODUCT + "</title>", head);
+        return Content.of(page.type(), text.getBytes(UTF_8));
     }
 
     private static void asset(ServerRequest request, ServerResponse response) {
@@ -127,11 +154,15 @@ public final class WebmailPages implements HttpService {
         asset.send(request, response);
     }
 
-    /// The one chosen in the settings, else the best for the browser.
-    private static String language(ServerRequest request) {
+    /// The one chosen in the settings, else the tenant's, else the best for the browser.
+    private static String language(ServerRequest request, Optional<Tenant> tenant) {
         var known = Loaded.SITE.pages().keySet();
-        Optional<String> chosen =
-                request.headers().cookies().first("language").asOptional().filter(known::contains);
+        Optional<String> chosen = request.headers()
+                .cookies()
+                .first("language")
+                .asOptional()
+                .filter(known::contains)
+                .or(() -> tenant.map(Tenant::language).filter(known::contains));
         String wishes = String.join(",", request.headers().all(HeaderNames.ACCEPT_LANGUAGE, List::of));
         try {
             return chosen.or(() -> Optional.ofNullable(Locale.lookupTag(Locale.LanguageRange.parse(wishes), known)))

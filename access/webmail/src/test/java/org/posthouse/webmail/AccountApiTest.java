@@ -256,7 +256,7 @@ class AccountApiTest {
                     Optional.of(settings.withKeys(OidcKeys.fetch(settings, Wait.PATIENCE)))));
             assertThat(ann.get(200, "me").path("openId").asBoolean()).isFalse();
             String sealed = cluster.seal(Sealing.Kind.OIDC, MockProvider.SECRET);
-            cluster.run(new OpenIdClient(settings, MockProvider.CLIENT, sealed).set());
+            cluster.run(new OpenIdClient("", settings, MockProvider.CLIENT, sealed).set());
             assertThat(ann.get(200, "me").path("openId").asBoolean()).isTrue();
             refusals(provider);
             assertThat(ann.cookies).isEmpty();
@@ -297,12 +297,12 @@ class AccountApiTest {
         cluster.run(new ProviderCommand.SetOidc(Optional.of(settings)));
         Consumer<ObjectNode> right = claims -> claims.put("email", ANN);
         provider.authentication = "client_secret_post";
-        cluster.run(new OpenIdClient(settings, MockProvider.CLIENT, sealed).set());
+        cluster.run(new OpenIdClient("", settings, MockProvider.CLIENT, sealed).set());
         assertThat(signIn(provider, right)).isEqualTo("/mail/");
 
         provider.authentication = "none";
         assertThat(signIn(provider, right)).endsWith("refused");
-        cluster.run(new OpenIdClient(settings, MockProvider.CLIENT, "").set());
+        cluster.run(new OpenIdClient("", settings, MockProvider.CLIENT, "").set());
         assertThat(signIn(provider, right)).isEqualTo("/mail/");
     }
 

@@ -23,6 +23,7 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.posthouse.cluster.ClusterImage;
 import org.posthouse.http.HttpServer;
 import org.posthouse.wire.Listener;
 
@@ -33,7 +34,7 @@ class WebmailPagesTest {
 
     @BeforeAll
     static void start() throws IOException {
-        listener = new HttpServer(List.of(new WebmailPages())).listenOnLoopback();
+        listener = new HttpServer(List.of(new WebmailPages(() -> ClusterImage.EMPTY))).listenOnLoopback();
         Path sources = Path.of("src/main/resources/webmail");
         try (Stream<Path> tree = Files.walk(sources)) {
             for (Path file :

@@ -63,7 +63,7 @@ public record ClusterImage(
     /// The feature level that this release writes and reads.
     public static final int FEATURE_LEVEL = 24;
 
-    /// From this level on users have a profile in the directory.
+    /// From this level on there are tenants, and users have a profile in the directory.
     public static final int ACCOUNTS_LEVEL = 24;
 
     /// From this level on a cluster heals after rolled-back disks and wrong clocks, nodes can change their addresses,

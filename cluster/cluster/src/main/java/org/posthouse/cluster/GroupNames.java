@@ -34,9 +34,12 @@ import org.posthouse.cluster.change.ScanCommand;
 import org.posthouse.cluster.change.ScanEvent;
 import org.posthouse.cluster.change.SetSite;
 import org.posthouse.cluster.change.SiteSet;
+import org.posthouse.cluster.change.TenantCommand;
+import org.posthouse.cluster.change.TenantEvent;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.change.UserImportCommand;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.directory.ProviderScopes;
 import org.posthouse.cluster.heartbeat.Facts;
 import org.posthouse.cluster.heartbeat.Reach;
 import org.posthouse.cluster.moves.MailMoves;
@@ -101,10 +104,9 @@ public final class GroupNames {
                 in.nodes(),
                 in.clusterGroup(),
                 Collections.unmodifiableSortedMap(servers),
-                in.directory()
+                ProviderScopes.renamed(in.directory(), this::name)
                         .users(Collections.unmodifiableSortedMap(users))
-                        .removed(Collections.unmodifiableSortedMap(removed))
-                        .providers(in.directory().providers().renamed(this::name)),
+                        .removed(Collections.unmodifiableSortedMap(removed)),
                 in.history(),
                 in.answers(),
                 in.certificates(),
@@ -176,7 +178,7 @@ public final class GroupNames {
             case Command.CreateCluster _ -> command;
             // Where nodes give these, they name no virtual server.
             case AccessCommand _, AcmeCommand _, AddressingCommand _, MailFlowCommand _ -> command;
-            case ReportAddress _ -> command;
+            case ReportAddress _, TenantCommand _ -> command;
             case PublicAddressCommand _, SetSite _, UserImportCommand _, UpdateRegistry _ -> command;
             case MailMoveCommand.SettleMoves c -> c.renamed(this::name);
             case MailMoveCommand _ -> command; // A node names a move by its key.
@@ -185,7 +187,7 @@ public final class GroupNames {
             case ProviderCommand.SetLdap _, ProviderCommand.SetOidc _, ProviderCommand.SyncLdapUsers _ -> command;
             case ProviderCommand.CacheLdapPassword _, ProviderCommand.ForgetLdapPassword _ -> command;
             case ProviderCommand.NoteOidcKeys _, ProviderCommand.NoteProviderProblem _ -> command;
-            case ProviderCommand.SyncLdapGroup _ -> command;
+            case ProviderCommand.SyncLdapGroup _, ProviderCommand.ForTenant _ -> command;
             // A restore names the virtual server as operators do, and users' rows stay as the backup has them.
             case RestoreCommand.RestoreSettings _, RestoreCommand.RestoreDirectory _ -> command;
             case RestoreCommand.RestoreResources _ -> command;
@@ -271,7 +273,7 @@ public final class GroupNames {
             case Event.RemainsPutAside _, Event.Recovered _, Event.ClusterCreated _ -> event;
             case Event.NodeAdded _, Event.NodeEvicted _, Event.NodeCertified _, Event.NodeUp _ -> event;
             case Event.NodeDown _, Event.NodeWrittenOff _, Event.NodeReincarnated _, Event.NodeDutySet _ -> event;
-            case Event.OfDisk _ -> event;
+            case Event.OfDisk _, TenantEvent _ -> event;
             case Event.TypesDeclared _, Event.FeatureLevelRaised _, Event.Answered _ -> event;
             case Event.DomainAdded _, Event.DomainRemoved _, Event.UserRemoved _, Event.RemovedGone _ -> event;
             case Event.AliasPut _, Event.AliasRemoved _, Event.DomainSet _ -> event;

@@ -2,6 +2,7 @@ package org.posthouse.cluster;
 
 import org.posthouse.cluster.directory.MovingUsers;
 import org.posthouse.cluster.directory.OidcProvider;
+import org.posthouse.cluster.directory.ProviderScopes;
 import org.posthouse.cluster.directory.Providers;
 
 /// Which log-in mechanisms the cluster has clients offered: all that front ends learn of [Providers].
@@ -21,11 +22,13 @@ public record LoginOffer(long version, boolean scram, boolean tokens, String dis
         Providers providers = image.directory().providers();
         return new LoginOffer(
                 image.version(),
-                providers.ldap().isEmpty()
+                ProviderScopes.allProviders(image.directory())
+                                .allMatch(each -> each.ldap().isEmpty())
                         && image.registry().table(MovingUsers.TABLE).isEmpty()
                         && image.directory().users().values().stream()
                                 .noneMatch(user -> user.enabled() && user.hasImportedHash()),
-                providers.oidc().isPresent(),
+                ProviderScopes.allProviders(image.directory())
+                        .anyMatch(each -> each.oidc().isPresent()),
                 providers.oidc().map(OidcProvider::discovery).orElse(""));
     }
 

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.directory.Tenants;
 import org.posthouse.directory.Directory;
 import org.posthouse.directory.Redirect;
 import org.posthouse.mail.SystemMail;
@@ -61,7 +62,9 @@ public final class HourlyLimit {
                 .orElse("");
         int outside = (int) message.onward().stream()
                 .map(Action.Onward::user)
-                .filter(name -> !Redirect.is(name) && !image.domains().containsKey(Addresses.domain(name)))
+                .filter(name -> image.domains().containsKey(Addresses.domain(name))
+                        ? image.domains().containsKey(Addresses.domain(account)) && Tenants.apart(image, account, name)
+                        : !Redirect.is(name))
                 .count();
         int limit = image.hourlyLimit(account);
         return outside == 0 || limit == 0 || account.isEmpty()

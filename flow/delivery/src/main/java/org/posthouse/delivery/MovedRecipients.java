@@ -3,16 +3,19 @@ package org.posthouse.delivery;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.posthouse.directory.FolderAddress;
 import org.posthouse.folders.PublicFolders;
 import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.MailStore;
 
 /// Recipients whose mail has left a virtual server since RCPT, or is leaving it. They get the message through the
 /// queue, which looks them up at each attempt. Their delivery records move too, so a retry still stores one copy.
+/// Users of another tenant than the sender's take the same way, so that the [HourlyLimit] can hold their copies.
 ///
 /// They are rerouted only at the commit. Every step before it thus sees the same recipients in each attempt, and finds
 /// its recorded decision and its ids again.
@@ -20,8 +23,23 @@ public record MovedRecipients(Set<String> users) {
     public static final MovedRecipients NONE = new MovedRecipients(Set.of());
 
     public static MovedRecipients of(MailStore store, DeliveryHead head) {
-        return new MovedRecipients(
-                head.users().stream().filter(user -> hasLeft(store, user)).collect(Collectors.toSet()));
+        return among(head, user -> hasLeft(store, user) || isOfOtherTenant(store, head, user));
+    }
+
+    /// For a client that is connected to the owner itself, and sends again if a recipient has left.
+    public static MovedRecipients ofOtherTenants(MailStore store, DeliveryHead head) {
+        return among(head, user -> isOfOtherTenant(store, head, user));
+    }
+
+    private static MovedRecipients among(DeliveryHead head, Predicate<String> rerouted) {
+        return new MovedRecipients(head.users().stream().filter(rerouted).collect(Collectors.toSet()));
+    }
+
+    private static boolean isOfOtherTenant(MailStore store, DeliveryHead head, String user) {
+        return head.attributes()
+                .get(Attributes.ACCOUNT)
+                .filter(account -> store.apart(account, user))
+                .isPresent();
     }
 
     static boolean hasLeft(MailStore store, String user) {

@@ -9,6 +9,7 @@ import org.posthouse.cluster.Registry;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.cluster.directory.DirectoryListing;
 import org.posthouse.directory.Delegates;
 import org.posthouse.directory.Directory;
 import org.posthouse.directory.Groups;
@@ -105,8 +106,12 @@ public record People(
 
     /// Colleagues see each other's free/busy, share calendars and book the same rooms. A hoster's customers do not.
     public boolean areColleagues(User one, User other) {
-        return directorySearch.equals("cluster")
-                || Addresses.domain(one.address()).equals(Addresses.domain(other.address()));
+        return DirectoryListing.colleagues(directory, directorySearch, one.address(), other.address());
+    }
+
+    /// Whether a user has the directory's address book, and can search for people.
+    public boolean searches(String user) {
+        return !DirectoryListing.search(directory, directorySearch, user).equals("off");
     }
 
     public Optional<User> colleague(User of, String address) {

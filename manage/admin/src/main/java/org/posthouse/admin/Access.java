@@ -86,7 +86,8 @@ public final class Access implements Administration {
                     ? "You signed in while the cluster had no quorum. Sign in again to change something."
                     : "The cluster has no quorum. You can look, but not change anything.";
         }
-        return new SignedIn(caller(session.name(), grant, client), user, session, lookOnly, remark);
+        return new SignedIn(
+                grant.caller(image, session.name(), client.getHostAddress()), user, session, lookOnly, remark);
     }
 
     private String obstacle(ClusterImage image, User user, InetAddress client) {
@@ -111,20 +112,16 @@ public final class Access implements Administration {
         } else if (!AccessRules.of(read.image(), now()).allow(client)) {
             throw new Problem(403, client.getHostAddress() + " is outside the allowed networks");
         }
-        return token.map(valid -> caller(
-                BearerTokens.CALLER + valid.name(), read.quorum() ? valid.scope() : lookOnly(valid.scope()), client));
+        return token.map(valid -> (read.quorum() ? valid.scope() : lookOnly(valid.scope()))
+                .caller(read.image(), BearerTokens.CALLER + valid.name(), client.getHostAddress()));
     }
 
     private static Grant lookOnly(Grant grant) {
         return switch (grant.role()) {
             case CLUSTER -> new Grant(Role.READ_ONLY, List.of());
             case READ_ONLY, METRICS -> grant;
-            case DOMAIN, HELP_DESK, COMPLIANCE, SELF, USER -> throw Problem.noQuorum();
+            case TENANT, DOMAIN, HELP_DESK, COMPLIANCE, SELF, USER -> throw Problem.noQuorum();
         };
-    }
-
-    private static Caller caller(String name, Grant grant, InetAddress client) {
-        return new Caller(name, grant.role(), grant.domains(), client.getHostAddress());
     }
 
     @Override

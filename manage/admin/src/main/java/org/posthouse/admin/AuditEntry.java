@@ -5,7 +5,9 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.UUID;
+import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.support.Redaction;
 import org.posthouse.wire.Csv;
 
@@ -142,5 +144,28 @@ public record AuditEntry(
 
     private static String cut(String text) {
         return text.length() <= TEXT_CHARS_MAX ? text : text.substring(0, TEXT_CHARS_MAX - 3) + "...";
+    }
+
+    /// Returns what a tenant may see of this entry: its own users' commands, and anybody's changes of what it has.
+    ///
+    /// @param names of its domains, and `tenants/` with its own
+    public Optional<AuditEntry> concerning(List<String> names) {
+        List<Difference> own =
+                changes.stream().filter(change -> isOf(change.item, names)).toList();
+        if (who.contains("@") && !via.equals(COMMAND_LINE) && names.contains(Addresses.domain(who))) {
+            return Optional.of(with(time, own));
+        }
+        return own.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new AuditEntry(id, time, "an administrator", "", via, "a change", outcome, "", own));
+    }
+
+    /// @param item such as `users/ann@example.org/quotaBytes`
+    private static boolean isOf(String item, List<String> names) {
+        String[] path = item.split("[/ ]", 4);
+        return path.length > 1
+                && (path[0].equals("tenants")
+                        ? names.contains("tenants/" + path[1]) && (path.length == 2 || !path[2].equals("providers"))
+                        : names.contains(Addresses.domain(path[1])));
     }
 }

@@ -1,5 +1,6 @@
 package org.posthouse.admin;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -21,7 +22,14 @@ import org.posthouse.wire.JsonMappers;
 /// @param who a part of [AuditEntry#who], or the client's address
 /// @param text a part of the command or of a change
 /// @param since and `until`: milliseconds since 1970, 0 for no limit
-public record AuditQuery(String who, String text, long since, long until, int max) {
+/// @param about if not empty, only entries that [AuditEntry#concerning] these leaves
+public record AuditQuery(
+        String who,
+        String text,
+        long since,
+        long until,
+        int max,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> about) {
     /// Of one answer.
     public static final int ENTRIES_MAX = 10_000;
 
@@ -58,8 +66,13 @@ public record AuditQuery(String who, String text, long since, long until, int ma
         if (max < 1 || max > ENTRIES_MAX) {
             throw new IllegalArgumentException("1 to " + ENTRIES_MAX + " entries can be shown at once");
         }
+        about = about == null ? List.of() : about;
         who = who.strip().toLowerCase(Locale.ROOT);
         text = text.strip().toLowerCase(Locale.ROOT);
+    }
+
+    public AuditQuery(String who, String text, long since, long until, int max) {
+        this(who, text, since, until, max, List.of());
     }
 
     /// Reads back day by day until it has enough.
@@ -85,7 +98,7 @@ public record AuditQuery(String who, String text, long since, long until, int ma
                 Part part = Part.of(shortened(line, changesMax), order++);
                 if (part.time().compareTo(first) >= 0
                         && part.time().compareTo(last) < 0
-                        && matches(text.isEmpty() ? part.line() : line)) {
+                        && matches(text.isEmpty() && about.isEmpty() ? part.line() : line)) {
                     newest.add(part);
                     if (actions.size() <= max) {
                         actions.add(part.action());
@@ -151,8 +164,11 @@ public record AuditQuery(String who, String text, long since, long until, int ma
     }
 
     private boolean matches(String line) {
-        return (who.isEmpty() && text.isEmpty())
-                || parse(line).filter(this::matches).isPresent();
+        return (who.isEmpty() && text.isEmpty() && about.isEmpty())
+                || parse(line)
+                        .flatMap(entry -> about.isEmpty() ? Optional.of(entry) : entry.concerning(about))
+                        .filter(this::matches)
+                        .isPresent();
     }
 
     private boolean matches(AuditEntry entry) {

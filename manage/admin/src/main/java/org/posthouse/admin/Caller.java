@@ -8,7 +8,11 @@ import java.util.Locale;
 /// @param name a user's address, `token:NAME`, or `operator:NAME` for somebody who came from the command line
 /// @param domains to which the role is limited, as the directory spells them; empty for all
 /// @param client the true client's IP address
-public record Caller(String name, Role role, List<String> domains, String client) {
+/// @param tenant of the role [Role#TENANT], whose domains those are; else `""`
+public record Caller(String name, Role role, List<String> domains, String client, String tenant) {
+    public Caller(String name, Role role, List<String> domains, String client) {
+        this(name, role, domains, client, "");
+    }
     /// Whether the role allows it, for some domain at least.
     public boolean may(Permission permission) {
         return role.permissions().contains(permission);
@@ -16,7 +20,7 @@ public record Caller(String name, Role role, List<String> domains, String client
 
     /// Whether lists have to be filtered by [#sees].
     public boolean limited() {
-        return role == Role.DOMAIN || role == Role.USER || !domains.isEmpty();
+        return role == Role.TENANT || role == Role.DOMAIN || role == Role.USER || !domains.isEmpty();
     }
 
     /// Whether an address or a domain is within the caller's domains.

@@ -23,6 +23,7 @@ import org.posthouse.cluster.change.ReportAddress;
 import org.posthouse.cluster.change.RestoreCommand;
 import org.posthouse.cluster.change.ScanCommand;
 import org.posthouse.cluster.change.SetSite;
+import org.posthouse.cluster.change.TenantCommand;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.cluster.change.UserImportCommand;
@@ -32,6 +33,7 @@ import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DomainView;
 import org.posthouse.cluster.directory.LegalHolds;
 import org.posthouse.cluster.directory.SendRight;
+import org.posthouse.cluster.directory.Tenants;
 import org.posthouse.cluster.directory.UserRecords;
 import org.posthouse.compliance.RetentionRule;
 import org.posthouse.compliance.UserSet;
@@ -48,8 +50,28 @@ public record CommandRules(Caller caller, ClusterImage image) {
     /// @param accounts that it changes, or whose mail it redirects
     /// @param named other addresses and domains that have to be the caller's
     /// @param shutsOut whether those accounts cannot log in afterwards
-    private record Needs(Permission permission, List<String> accounts, List<String> named, boolean shutsOut) {
+    /// @param tenant that has to be the caller's
+    private record Needs(
+            Permission permission,
+            List<String> accounts,
+            List<String> named,
+            boolean shutsOut,
+            Optional<String> tenant) {
         static final Needs CLUSTER = new Needs(Permission.MANAGE_CLUSTER, List.of(), List.of(), false);
+
+        Needs(Permission permission, List<String> accounts, List<String> named, boolean shutsOut) {
+            this(permission, accounts, named, shutsOut, Optional.empty());
+        }
+
+        static Needs ofTenant(String name) {
+            return new Needs(Permission.MANAGE_TENANT, List.of(), List.of(), false, Optional.of(name));
+        }
+
+        static Needs ofDomain(ClusterImage image, String domain) {
+            DirectoryImage directory = image.directory();
+            return ofTenant(
+                    Tenants.nameOf(directory, Addresses.spelledAsIn(directory, "@" + domain.toLowerCase(Locale.ROOT))));
+        }
 
         static Needs password(String account) {
             return new Needs(Permission.RESET_PASSWORD, List.of(account), List.of(), false);
@@ -76,12 +98,14 @@ public record CommandRules(Caller caller, ClusterImage image) {
             case UpdateRegistry c -> c.writes().stream().map(write -> needs(image, write));
             case Command.SetPassword c -> Stream.of(Needs.password(c.address()));
             case AccessCommand.SignOut c -> Stream.of(Needs.password(c.address()));
-            case Command.AddUser c -> Stream.of(Needs.people(c.address()));
+            case Command.AddUser c ->
+                Stream.concat(Stream.of(Needs.people(c.address())), placing(image, c.address(), c.virtualServer()));
             case Command.RemoveUser c ->
                 Stream.of(Needs.people(c.address(), c.heir()).shuttingOut(true));
             case Command.RestoreUser c -> Stream.of(Needs.people(c.as().isEmpty() ? c.name() : c.as(), c.name()));
             case Command.SetEnabled c -> Stream.of(Needs.people(c.address()).shuttingOut(!c.enabled()));
-            case AddressingCommand.SetHourlyLimit c -> Stream.of(Needs.people(c.address()));
+            case AddressingCommand.SetHourlyLimit c ->
+                Stream.concat(Stream.of(Needs.people(c.address())), lifting(image, c));
             case AddressingCommand.RenameUser c -> Stream.of(Needs.people(c.address()), Needs.people(c.to()));
             case AddressingCommand.SetDisplayName c -> Stream.of(Needs.people(c.address()));
             case AddressingCommand.SetProfile c -> Stream.of(Needs.people(c.address()));
@@ -99,7 +123,8 @@ public record CommandRules(Caller caller, ClusterImage image) {
                 Stream.of(Needs.people(c.address(), c.owner().orElse("")));
             case AddressingCommand.ChangeMembers c -> Stream.of(Needs.people(c.address()));
             case AddressingCommand.RemoveList c -> Stream.of(Needs.people(c.address()));
-            case AddressingCommand.AddTeamMailbox c -> granting(c.address(), c.members());
+            case AddressingCommand.AddTeamMailbox c ->
+                Stream.concat(granting(c.address(), c.members()), placing(image, c.address(), c.virtualServer()));
             case AddressingCommand.ConvertToTeamMailbox c ->
                 Stream.concat(
                         granting(c.address(), c.members()),
@@ -108,7 +133,17 @@ public record CommandRules(Caller caller, ClusterImage image) {
             case AddressingCommand.EndTeamMailbox c -> Stream.of(Needs.people(c.address()));
             case AddressingCommand.SetSendRight c ->
                 granting(c.address(), c.right() == SendRight.NONE ? List.of() : c.delegates());
-            case Command.AddDomain _, Command.SetDomainProperty _, Command.RemoveDomain _ -> Stream.of(Needs.CLUSTER);
+            case Command.AddDomain _ -> Stream.of(Needs.CLUSTER);
+            case Command.SetDomainProperty c ->
+                Stream.of(
+                        c.property().equals(DirectoryImage.Domain.TENANT)
+                                ? Needs.CLUSTER
+                                : Needs.ofDomain(image, c.name()));
+            case Command.RemoveDomain c -> Stream.of(Needs.ofDomain(image, c.name()));
+            case MailFlowCommand.SetDomainKeys c -> Stream.of(Needs.ofDomain(image, c.domain()));
+            case TenantCommand.AddTenantDomain c -> Stream.of(Needs.ofTenant(c.tenant()));
+            case TenantCommand.SetTenantLook c -> Stream.of(Needs.ofTenant(c.tenant()));
+            case TenantCommand _ -> Stream.of(Needs.CLUSTER);
             case AddressingCommand.ReportHourlyLimit _, UserImportCommand.RenewPassword _ -> Stream.of(Needs.CLUSTER);
             case AccessCommand.AdmitOutsider _, AccessCommand.EvictOutsider _ -> Stream.of(Needs.CLUSTER);
             case Command.Internal _, Command.OfGroup _, Command.OfResource _, RecoverGroup _ ->
@@ -118,6 +153,24 @@ public record CommandRules(Caller caller, ClusterImage image) {
             case ReportAddress _ -> Stream.of(Needs.CLUSTER);
             case PublicAddressCommand _, RestoreCommand _, ScanCommand _, SetSite _ -> Stream.of(Needs.CLUSTER);
         };
+    }
+
+    /// Where a tenant's mail lies is the host's business.
+    private static Stream<Needs> placing(ClusterImage image, String address, Optional<String> server) {
+        return server
+                .flatMap(_ -> Tenants.of(image.directory(), address.toLowerCase(Locale.ROOT)))
+                .map(_ -> Needs.CLUSTER)
+                .stream();
+    }
+
+    /// In a tenant without a limit of its own, the cluster's is the most that its administrators can give.
+    private static Stream<Needs> lifting(ClusterImage image, AddressingCommand.SetHourlyLimit command) {
+        int most = image.directory().hourlyLimit(DirectoryImage.EVERY_USER);
+        return Tenants.of(image.directory(), command.address())
+                .filter(tenant -> tenant.limits().hourly() == 0 && most > 0)
+                .flatMap(_ -> command.recipients().filter(wanted -> wanted == 0 || wanted > most))
+                .map(_ -> Needs.CLUSTER)
+                .stream();
     }
 
     /// An LDAP group may have users of any domain. Whoever manages an address may revoke any grant for it.
@@ -179,6 +232,12 @@ public record CommandRules(Caller caller, ClusterImage image) {
         }
         for (Needs needs : all) {
             Authorization.require(caller, needs.permission());
+            if (caller.limited()
+                    && needs.tenant()
+                            .filter(name -> !name.equals(caller.tenant()))
+                            .isPresent()) {
+                throw new DeniedException("that is outside the tenant of " + caller.name());
+            }
             for (String address : needs.named()) {
                 Authorization.requireSees(caller, address(address));
             }
@@ -234,6 +293,6 @@ public record CommandRules(Caller caller, ClusterImage image) {
 
     /// The image with only the caller's domains in its directory.
     public ClusterImage visible() {
-        return caller.limited() ? DomainView.of(image, caller::sees) : image;
+        return caller.limited() ? DomainView.of(image, caller::sees, caller.tenant()::equals) : image;
     }
 }

@@ -1,13 +1,17 @@
 package org.posthouse.admin;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.Addresses;
+import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.directory.Tenant;
+import org.posthouse.cluster.directory.Tenants;
 
 /// A role with the domains to which it is limited.
 ///
-/// @param domains empty for all
+/// @param domains empty for all; for [Role#TENANT], the name of the tenant instead
 public record Grant(Role role, List<String> domains) {
     static final Grant NONE = new Grant(Role.USER, List.of());
     static final Grant ALL = new Grant(Role.CLUSTER, List.of());
@@ -17,6 +21,9 @@ public record Grant(Role role, List<String> domains) {
     /// @throws IllegalArgumentException if the role or a domain is unknown, or they do not go together
     public static Grant parse(ClusterImage image, String word, List<String> typed) {
         Role role = Role.parse(word);
+        if (role == Role.TENANT) {
+            return ofTenant(image, typed);
+        }
         List<String> domains = typed.stream()
                 .flatMap(each -> Stream.of(each.split("[,;\\s]+")))
                 .filter(each -> !each.isEmpty())
@@ -38,6 +45,35 @@ public record Grant(Role role, List<String> domains) {
         return new Grant(role, domains);
     }
 
+    private static Grant ofTenant(ClusterImage image, List<String> typed) {
+        if (typed.size() != 1) {
+            throw new IllegalArgumentException("the role tenant needs one tenant");
+        }
+        String name = typed.getFirst().strip().toLowerCase(Locale.ROOT);
+        if (!image.directory().tenants().containsKey(name)) {
+            throw new IllegalArgumentException("no tenant " + name);
+        }
+        return new Grant(Role.TENANT, List.of(name));
+    }
+
+    /// Returns who has this grant now. It counts for nothing while a tenant that it is limited to is suspended.
+    Caller caller(ClusterImage image, String name, String client) {
+        DirectoryImage directory = image.directory();
+        List<Tenant> tenants = domains.stream()
+                .flatMap(each -> role == Role.TENANT
+                        ? Stream.ofNullable(directory.tenants().get(each))
+                        : Tenants.of(directory, each).stream())
+                .toList();
+        boolean suspended = !domains.isEmpty()
+                && tenants.stream().filter(each -> each.suspended().isPresent()).count() == domains.size();
+        if (suspended || (role == Role.TENANT && tenants.isEmpty())) {
+            return new Caller(name, Role.USER, List.of(), client);
+        }
+        return role == Role.TENANT
+                ? new Caller(name, role, Tenants.domains(directory, domains.getFirst()), client, domains.getFirst())
+                : new Caller(name, role, domains, client);
+    }
+
     private static String domain(ClusterImage image, String typed) {
         return Addresses.canonical("any@" + typed.replaceAll("^@|\\.$", ""))
                 .map(address -> Addresses.domain(Addresses.spelledAsIn(image.directory(), address)))
@@ -47,8 +83,8 @@ public record Grant(Role role, List<String> domains) {
 
     /// Whether it allows something that the caller may not do.
     boolean exceeds(Caller caller) {
-        boolean wider =
-                caller.limited() && (domains.isEmpty() || !caller.domains().containsAll(domains));
+        List<String> callers = role == Role.TENANT ? List.of(caller.tenant()) : caller.domains();
+        boolean wider = caller.limited() && (domains.isEmpty() || !callers.containsAll(domains));
         return role != Role.USER && (wider || !caller.role().permissions().containsAll(role.permissions()));
     }
 

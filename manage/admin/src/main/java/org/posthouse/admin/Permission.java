@@ -26,6 +26,8 @@ public enum Permission {
     SEARCH_MAIL("search or remove users' mail", true),
     /// Placing, listing and releasing legal holds.
     MANAGE_HOLDS("manage legal holds", true),
+    /// Domains with their DNS records, and a tenant's name, logo and audit entries.
+    MANAGE_TENANT("manage domains", true),
     /// Every other change.
     MANAGE_CLUSTER("change the cluster", true),
     /// Roles, tokens and the rules for signing in.

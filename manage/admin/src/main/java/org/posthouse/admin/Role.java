@@ -18,6 +18,8 @@ import java.util.Set;
 /// A user's role, or a token's scope.
 public enum Role {
     CLUSTER,
+    /// Limited to the domains of one tenant, to which it can add. From feature level 24 on.
+    TENANT,
     /// Always limited to some domains.
     DOMAIN,
     /// May be limited to some domains.
@@ -40,6 +42,11 @@ public enum Role {
                 EnumSet.of(RESET_PASSWORD, MANAGE_PEOPLE, VIEW_QUARANTINE, MANAGE_QUARANTINE, Permission.READ_MAIL);
             case DOMAIN ->
                 EnumSet.of(VIEW_PEOPLE, TRACE, RESET_PASSWORD, MANAGE_PEOPLE, VIEW_QUARANTINE, MANAGE_QUARANTINE);
+            case TENANT -> {
+                Set<Permission> all = DOMAIN.permissions();
+                all.add(Permission.MANAGE_TENANT);
+                yield all;
+            }
             case HELP_DESK -> EnumSet.of(VIEW_PEOPLE, TRACE, RESET_PASSWORD);
             case COMPLIANCE -> EnumSet.of(VIEW_PEOPLE, TRACE, Permission.SEARCH_MAIL, Permission.MANAGE_HOLDS);
             case READ_ONLY -> EnumSet.of(Permission.METRICS, VIEW_CLUSTER, VIEW_PEOPLE, TRACE, VIEW_AUDIT);
@@ -63,6 +70,6 @@ public enum Role {
                 .filter(role -> role.name().replace("_", "").equalsIgnoreCase(word.replaceAll("[-_ ]", "")))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("there is no role '" + word
-                        + "', but cluster, domain, help-desk, compliance, read-only, and for tokens metrics"));
+                        + "', but cluster, tenant, domain, help-desk, compliance, read-only, and for tokens metrics"));
     }
 }

@@ -4,6 +4,7 @@ import io.helidon.webserver.http.HttpRules;
 import io.helidon.webserver.http.HttpService;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.posthouse.admin.Access;
 import org.posthouse.admin.AccessRules;
@@ -100,7 +101,7 @@ public record AccessPages(ClusterView cluster, Operations operations, Access acc
 
     private static RoleOperations.Give grant(Visit visit) {
         var domains =
-                new RoleOperations.Domains(visit.optional("domain").stream().toList());
+                new RoleOperations.Domains(visit.optional("domain").stream().toList(), Optional.empty());
         return new RoleOperations.Give(domains, visit.field("user"), visit.field("role"));
     }
 

@@ -82,7 +82,10 @@ record AddressPages(ClusterView cluster) {
     private void addDomain(Visit visit) throws IOException {
         Set<String> before = cluster.currentImage().directory().domains().keySet();
         Done added = visit.run(new DomainOperations.Add(
-                visit.field("domain"), visit.optional("postmaster"), visit.optional("alias-of")));
+                visit.field("domain"),
+                visit.optional("postmaster"),
+                visit.optional("alias-of"),
+                visit.optional("tenant")));
         String then = cluster.currentImage().directory().domains().keySet().stream()
                 .filter(name -> !before.contains(name))
                 .findAny()

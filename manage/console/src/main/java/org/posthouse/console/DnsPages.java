@@ -1,13 +1,12 @@
 package org.posthouse.console;
 
-import static org.posthouse.admin.Permission.MANAGE_CLUSTER;
-
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.posthouse.admin.ClusterView;
+import org.posthouse.admin.Permission;
 import org.posthouse.cluster.directory.DirectoryImage.Domain;
 import org.posthouse.http.Problem;
 import org.posthouse.operations.flow.DomainDnsOperations;
@@ -52,7 +51,7 @@ record DnsPages(ClusterView cluster) {
     }
 
     void register(PageRoutes routes) {
-        routes.get(PATH, MANAGE_CLUSTER, this::show);
+        routes.get(PATH, Permission.MANAGE_TENANT, this::show);
     }
 
     /// The notes of a section that are sentences, each on a line.

@@ -1,6 +1,7 @@
 package org.posthouse.console;
 
 import static org.posthouse.admin.Permission.MANAGE_HOLDS;
+import static org.posthouse.admin.Permission.MANAGE_TENANT;
 import static org.posthouse.admin.Permission.SEARCH_MAIL;
 import static org.posthouse.admin.Permission.TRACE;
 import static org.posthouse.admin.Permission.VIEW_AUDIT;
@@ -40,6 +41,7 @@ final class Menu {
                     "Mail",
                     new Link("/people", "People", VIEW_PEOPLE),
                     new Link("/addresses", "Addresses", VIEW_PEOPLE),
+                    new Link("/tenants", "Tenants", MANAGE_TENANT),
                     new Link("/queue", "Queue", VIEW_CLUSTER),
                     new Link("/trace", "Trace", TRACE),
                     new Link("/quarantine", "Quarantine", VIEW_QUARANTINE),

@@ -140,6 +140,11 @@ final class LocalStore implements MailStore {
     }
 
     @Override
+    public boolean apart(String one, String other) {
+        return names.apart(one, other);
+    }
+
+    @Override
     public boolean inGroup(String list, String user) {
         return names.inGroup(list, user);
     }

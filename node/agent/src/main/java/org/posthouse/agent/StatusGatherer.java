@@ -32,6 +32,7 @@ import org.posthouse.cluster.coordinator.Coordinator;
 import org.posthouse.cluster.coordinator.GrowthAdvice;
 import org.posthouse.cluster.coordinator.SiteSurvival;
 import org.posthouse.cluster.coordinator.Survival;
+import org.posthouse.cluster.directory.ProviderScopes;
 import org.posthouse.cluster.flow.Scanning;
 import org.posthouse.cluster.heartbeat.Facts;
 import org.posthouse.link.Link;
@@ -182,7 +183,7 @@ record StatusGatherer(
                 servers,
                 frontEnds(image),
                 frontEnds.addresses(image.frontEnds()),
-                image.directory().providers().problems(),
+                ProviderScopes.problems(image.directory()),
                 engines(image),
                 sites(image, facts, servers),
                 GrowthAdvice.of(image).orElse(""),

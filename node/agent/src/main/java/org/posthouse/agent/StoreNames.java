@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.Removed;
 import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.cluster.directory.Tenants;
 import org.posthouse.directory.Groups;
 import org.posthouse.mail.Rights;
 import org.posthouse.mailstore.Acl;
@@ -101,6 +102,10 @@ final class StoreNames {
     boolean admits(String user, String stored) {
         User known = directory.get().users().get(user);
         return known != null && known.enabled() && known.storedAs().equals(stored);
+    }
+
+    boolean apart(String one, String other) {
+        return Tenants.apart(directory.get(), one, other);
     }
 
     /// As [org.posthouse.mailstore.MailStore#inGroup].

@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.directory.Delegates;
 import org.posthouse.mail.Rights;
@@ -28,7 +29,7 @@ final class TeamRights {
         this.directory = directory;
     }
 
-    /// Rises whenever some team's members may have changed.
+    /// Rises whenever some team's members, or some domain's tenant, may have changed.
     long version() {
         return known().version;
     }
@@ -74,8 +75,9 @@ final class TeamRights {
                 ? last
                 : known.updateAndGet(before -> {
                     DirectoryImage image = directory.get();
-                    boolean unused = image.delegations().isEmpty()
-                            && before.image.delegations().isEmpty();
+                    boolean unused = Stream.of(image, before.image)
+                            .allMatch(each -> each.delegations().isEmpty()
+                                    && each.tenants().isEmpty());
                     return new Known(image, before.version + (unused ? 0 : 1), new ConcurrentHashMap<>());
                 });
     }

@@ -86,7 +86,7 @@ class StoreNamesTest {
         var users = new TreeMap<>(before.users());
         users.put(address, new User(address, "hash", "vs1", true, 0, storeName));
         return new DirectoryImage(
-                before.domains(), users, before.aliases(), before.removed(), null, null, null, null, null, null);
+                before.domains(), users, before.aliases(), before.removed(), null, null, null, null, null, null, null);
     }
 
     private static DirectoryImage without(DirectoryImage before, String address) {
@@ -95,7 +95,7 @@ class StoreNamesTest {
         var removed = new TreeMap<>(before.removed());
         removed.put(user.storedAs(), new Removed(user, 1, 0, false, ""));
         return new DirectoryImage(
-                before.domains(), users, before.aliases(), removed, null, null, null, null, null, null);
+                before.domains(), users, before.aliases(), removed, null, null, null, null, null, null, null);
     }
 
     private <R> R run(Action<R> action) {
@@ -147,6 +147,7 @@ class StoreNamesTest {
                 null,
                 null,
                 new Providers(Optional.of(source), Optional.empty(), 1, List.of()),
+                null,
                 null,
                 null);
         deliver(BOB);

@@ -4,9 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.Addresses;
+import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.OidcProvider;
+import org.posthouse.cluster.directory.ProviderScopes;
 import org.posthouse.wire.LogText;
 
 /// The claim with the user's address, and whether the issuer vouches for it. A genuine token may carry an address
@@ -31,12 +34,16 @@ public record AddressClaim(String name, boolean acceptUnverified, Set<String> do
         }
     }
 
-    /// As a cluster's provider is set up.
-    public static AddressClaim of(OidcProvider provider, ClusterImage image) {
+    /// As the provider of one of the [ProviderScopes] is set up.
+    public static AddressClaim of(OidcProvider provider, ClusterImage image, String scope) {
+        DirectoryImage directory = image.directory();
         return new AddressClaim(
                 provider.userClaim(),
                 provider.acceptUnverified(),
-                image.directory().domains().keySet());
+                directory.domains().keySet().stream()
+                        .filter(domain ->
+                                ProviderScopes.ofOidc(directory, domain).equals(scope))
+                        .collect(Collectors.toSet()));
     }
 
     /// Checks an address against the other claims.

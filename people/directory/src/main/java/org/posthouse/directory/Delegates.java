@@ -19,6 +19,7 @@ import org.posthouse.cluster.directory.Delegation;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.SendRight;
+import org.posthouse.cluster.directory.Tenants;
 
 /// Which team mailboxes a user is a member of, and which addresses of others they may send from: directly, by a list,
 /// or by an LDAP group. The [Delegation]s are indexed once for each directory image. Thread-safe.
@@ -64,7 +65,8 @@ public final class Delegates {
             Stream.concat(Stream.of(user), groups.keySet().stream().filter(group -> groups.get(group)
                             .contains(user)))
                     .flatMap(grantee -> byGrantee.getOrDefault(grantee, List.of()).stream())
-                    .filter(access -> !access.principal().equals(user))
+                    .filter(access ->
+                            !access.principal().equals(user) && !Tenants.apart(image, access.principal(), user))
                     .forEach(access -> all.merge(access.principal(), access, Access::or));
             return Collections.unmodifiableSortedMap(all);
         }

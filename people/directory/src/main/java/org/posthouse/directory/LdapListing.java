@@ -21,7 +21,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.Addresses;
-import org.posthouse.cluster.directory.Delegations;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.LdapAccount;
@@ -56,7 +55,8 @@ final class LdapListing {
     /// @param members normalised DNs
     private record Group(Set<String> members, Set<String> uids, String virtualServer) {}
 
-    LdapListing(LDAPConnection connection, LdapSource source, ClusterImage cluster, Instant now) throws LDAPException {
+    LdapListing(LDAPConnection connection, LdapSource source, ClusterImage cluster, Set<String> granted, Instant now)
+            throws LDAPException {
         this.connection = connection;
         pages = new LdapPages(connection);
         image = cluster.directory();
@@ -80,7 +80,7 @@ final class LdapListing {
         if (!missing.isEmpty()) {
             search(Filter.createORFilter(missing), this::take);
         }
-        for (String dn : Delegations.ldapGroups(image)) {
+        for (String dn : granted) {
             LdapGroup group = groupReader.read(dn);
             grantedGroups.put(dn, group);
             if (!group.problem().isEmpty()) {

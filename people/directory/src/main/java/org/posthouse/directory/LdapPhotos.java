@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.posthouse.cluster.directory.LdapSource;
 import org.posthouse.cluster.directory.Photos;
 import org.posthouse.mail.Hashing;
@@ -66,7 +67,7 @@ final class LdapPhotos implements Photos {
     }
 
     @Override
-    public Map<String, Photo> byLdapId() {
+    public Map<String, Photo> byUser() {
         return photos;
     }
 
@@ -97,8 +98,8 @@ final class LdapPhotos implements Photos {
         } catch (UncheckedIOException e) {
             throw e.getCause();
         } finally {
+            publish();
             if (!fetched.equals(before)) {
-                publish();
                 save();
             }
         }
@@ -163,7 +164,9 @@ final class LdapPhotos implements Photos {
 
     private void publish() {
         Map<String, Photo> now = new HashMap<>();
-        fetched.forEach((id, each) -> now.compute(id, (_, _) -> each.photo));
+        cluster.image().directory().ldapUsers().forEach((id, user) -> Optional.ofNullable(fetched.get(id))
+                .map(Fetched::photo)
+                .ifPresent(photo -> now.put(user.storedAs(), photo)));
         if (!now.equals(photos)) {
             photos = Collections.unmodifiableMap(now);
         }
@@ -182,7 +185,10 @@ final class LdapPhotos implements Photos {
     private void save() throws IOException {
         Path index = Files.createDirectories(folder).resolve(INDEX);
         AtomicFiles.write(index, JsonMappers.DATA.writeValueAsBytes(new Index(fetched)), AtomicFiles.Sync.NONE);
-        Set<String> used = photos.values().stream().map(Photo::digest).collect(Collectors.toSet());
+        Set<String> used = fetched.values().stream()
+                .flatMap(each -> Stream.ofNullable(each.photo))
+                .map(Photo::digest)
+                .collect(Collectors.toSet());
         try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
             for (Path file : files) {
                 if (!file.equals(index) && !used.contains(file.getFileName().toString())) {

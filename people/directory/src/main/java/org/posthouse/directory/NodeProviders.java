@@ -1,21 +1,21 @@
 package org.posthouse.directory;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
-import org.posthouse.cluster.ClusterImage;
+import java.util.concurrent.ConcurrentHashMap;
 import org.posthouse.cluster.change.RestrictedRole;
-import org.posthouse.cluster.directory.Delegations;
+import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.LdapSource;
 import org.posthouse.cluster.directory.OidcProvider;
 import org.posthouse.cluster.directory.Photos;
-import org.posthouse.cluster.directory.Providers;
+import org.posthouse.cluster.directory.ProviderScopes;
+import org.posthouse.cluster.directory.Tenants;
 import org.posthouse.feature.Feature;
 import org.posthouse.feature.LocalNode;
 import org.posthouse.feature.secrets.Keyring;
@@ -27,8 +27,6 @@ import org.posthouse.link.call.LinkCall;
 import org.posthouse.link.call.LinkNotice;
 import org.posthouse.link.call.Offer;
 import org.posthouse.link.call.RequestCodec;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// A node's work with identity providers: logins, the coordinator's regular syncs, and operators' calls.
 public final class NodeProviders implements Feature {
@@ -47,27 +45,32 @@ public final class NodeProviders implements Feature {
                     head -> new Rejected(head.field("fingerprint"), Duration.parse(head.field("term")))),
             LinkServices::nodes);
 
-    private static final Logger LOG = LoggerFactory.getLogger(NodeProviders.class);
-
-    /// Two silent servers leave time for the cache within a front end's patience.
-    private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(3);
-
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration PROBE_EVERY = Duration.ofSeconds(5);
-    private static final Duration KEYS_EVERY = Duration.ofMinutes(5);
-    private static final int SYNCS_PER_PHOTOS = 5;
-
     private final LocalNode node;
-    private final ProviderContext context;
-    private final LdapSync sync;
-    private final LdapPhotos photos;
-    private volatile long photosRevision = -1; // of the providers, when photos were last fetched
-    private final LdapPasswords passwords;
+    private final Secrets secrets;
+    private final PasswordVerifier hashes;
+    private final TokenVerifier ownTokens;
+    private final WrongPasswords wrong;
     private final ImportedPasswords imported;
-    private final OidcTokens tokens;
+    private final Map<String, ScopeProviders> scopes = new ConcurrentHashMap<>();
+    private final Photos photos = new MergedPhotos(
+            () -> scopes.values().stream().<Photos>map(scope -> scope.photos).toList());
 
     /// Holds the settings to try. With neither, it asks for a sync.
-    public record Question(Optional<LdapSource> ldap, Optional<OidcProvider> oidc, Set<LdapSync.Flag> flags) {}
+    ///
+    /// @param scope one of the [ProviderScopes]
+    public record Question(
+            Optional<LdapSource> ldap,
+            Optional<OidcProvider> oidc,
+            Set<LdapSync.Flag> flags,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String scope) {
+        public Question {
+            scope = scope == null ? Tenants.HOST : scope;
+        }
+
+        public Question(Optional<LdapSource> ldap, Optional<OidcProvider> oidc, Set<LdapSync.Flag> flags) {
+            this(ldap, oidc, flags, Tenants.HOST);
+        }
+    }
 
     /// @param failure the provider's error, which travels as an answer so that no other node is asked; `""` for none
     public record Answer(Optional<LdapSync.Report> report, List<OidcProvider.Key> keys, String failure) {}
@@ -78,27 +81,51 @@ public final class NodeProviders implements Feature {
     /// @param ownTokens verifies tokens by this node's `access.json`
     public NodeProviders(LocalNode node, Secrets secrets, PasswordVerifier hashes, TokenVerifier ownTokens) {
         this.node = node;
-        var wrong = new WrongPasswords(node.clock(), (fingerprint, term) -> node.peers()
+        this.secrets = secrets;
+        this.hashes = hashes;
+        this.ownTokens = ownTokens;
+        wrong = new WrongPasswords(node.clock(), (fingerprint, term) -> node.peers()
                 .forEach(peer -> WRONG_PASSWORD.send(peer, new Rejected(fingerprint, term))));
-        context = new ProviderContext(node, secret -> secrets.open(Keyring.Purpose.LDAP, secret), wrong);
-        sync = new LdapSync(context, node.clock(), TIMEOUT);
-        photos = new LdapPhotos(context, node.folder().resolve("photos"), TIMEOUT);
-        passwords = new LdapPasswords(context, hashes, node.clock(), LOGIN_TIMEOUT);
-        imported =
-                new ImportedPasswords(hashes, () -> node.image().id(), renewal -> node.submit(renewal, LOGIN_TIMEOUT));
-        tokens = new OidcTokens(context, ownTokens, node.clock().stamps(), TIMEOUT);
+        imported = new ImportedPasswords(
+                hashes, () -> node.image().id(), renewal -> node.submit(renewal, ScopeProviders.LOGIN_TIMEOUT));
+    }
+
+    private ScopeProviders scope(String name) {
+        return scopes.computeIfAbsent(
+                name,
+                _ -> new ScopeProviders(
+                        new ProviderContext(node, name, secret -> secrets.open(Keyring.Purpose.LDAP, secret), wrong),
+                        hashes,
+                        name.equals(Tenants.HOST) ? ownTokens : _ -> Optional.empty()));
     }
 
     public ExternalPasswords passwords() {
-        return (user, password) -> (user.ldap().isPresent() ? passwords : imported).verify(user, password);
+        return (user, password) -> user.ldap().isPresent()
+                ? scope(ProviderScopes.ofLdap(node.image().directory(), user.address()))
+                        .passwords
+                        .verify(user, password)
+                : imported.verify(user, password);
     }
 
     public Photos photos() {
         return photos;
     }
 
+    /// A provider vouches only for the addresses of its scope.
     public TokenVerifier tokens() {
-        return tokens;
+        return token -> {
+            DirectoryImage directory = node.image().directory();
+            return ProviderScopes.all(directory).stream()
+                    .flatMap(name -> scope(name)
+                            .tokens
+                            .user(token)
+                            .filter(address -> ProviderScopes.ofOidc(
+                                            directory,
+                                            Addresses.canonical(address).orElse(""))
+                                    .equals(name))
+                            .stream())
+                    .findFirst();
+        };
     }
 
     @Override
@@ -107,78 +134,20 @@ public final class NodeProviders implements Feature {
                 // A sync computes for seconds, and would keep a carrier thread from sessions.
                 CALL.answeredBy((caller, question) -> answer(caller.remote(), question))
                         .vital(),
-                WRONG_PASSWORD.takenBy((_, one) -> context.wrongPasswords().learn(one.fingerprint(), one.term())));
+                WRONG_PASSWORD.takenBy((_, one) -> wrong.learn(one.fingerprint(), one.term())));
     }
 
     @Override
     public List<Tick> ticks() {
-        return List.of(
-                paced("ldap-probe", () -> context.providers().ldap().map(_ -> PROBE_EVERY), passwords::probe),
-                paced("ldap-sync", () -> coordinated().ldap().map(this::syncPause), () -> sync.run(Set.of())),
-                paced("ldap-photos", this::photosPause, this::syncPhotos),
-                paced("oidc-keys", () -> coordinated().oidc().map(_ -> KEYS_EVERY), tokens::refresh));
-    }
-
-    /// A group that was just granted something does not wait for the next regular sync, unless the directory is away.
-    private Duration syncPause(LdapSource source) {
-        DirectoryImage directory = node.image().directory();
-        boolean unread = !directory.ldapGroups().keySet().containsAll(Delegations.ldapGroups(directory));
-        return Duration.ofSeconds(
-                unread
-                                && directory
-                                        .providers()
-                                        .problem(Providers.Kind.LDAP_AWAY)
-                                        .isEmpty()
-                        ? 1
-                        : source.syncSeconds());
-    }
-
-    /// Photos are fetched at once after a start, and when the directory is set or removed.
-    private Optional<Duration> photosPause() {
-        Providers providers = context.providers();
-        if (node.image().featureLevel() < ClusterImage.ACCOUNTS_LEVEL) {
-            return Optional.empty();
-        }
-        return providers.revision() != photosRevision
-                ? Optional.of(Duration.ZERO)
-                : providers.ldap().map(source -> Duration.ofSeconds((long) SYNCS_PER_PHOTOS * source.syncSeconds()));
-    }
-
-    private void syncPhotos() throws IOException {
-        photosRevision = context.providers().revision();
-        photos.sync();
-    }
-
-    private Providers coordinated() {
-        return node.coordinates() ? context.providers() : Providers.NONE;
-    }
-
-    /// Returns a tick whose pause depends on the settings.
-    ///
-    /// @param pause is empty while there is nothing to do
-    private Tick paced(String name, Supplier<Optional<Duration>> pause, Tick.Work work) {
-        AtomicLong last = new AtomicLong(node.background().nanos());
-        return new Tick(name, Duration.ofSeconds(1), () -> {
-            Optional<Duration> wanted = pause.get();
-            if (wanted.isPresent()
-                    && node.background().nanos() - last.get() < wanted.get().toNanos()) {
-                return;
-            }
-            try {
-                if (wanted.isPresent()) {
-                    work.run();
-                }
-            } catch (IOException e) {
-                LOG.info("{} failed, will retry: {}", name, e.getMessage());
-            } finally {
-                last.set(node.background().nanos());
-            }
-        });
+        return List.of(new Tick("providers", Duration.ofSeconds(1), () -> {
+            ProviderScopes.all(node.image().directory()).forEach(this::scope);
+            scopes.values().forEach(ScopeProviders::tick);
+        }));
     }
 
     private Answer answer(Link from, Question question) throws IOException {
         // This node may not have heard yet that the operator was evicted.
-        Optional<String> refusal = node.newestImage(TIMEOUT)
+        Optional<String> refusal = node.newestImage(ScopeProviders.TIMEOUT)
                 .certificates()
                 .refusal(from.peer(), from.certificate().fingerprint());
         if (refusal.isPresent()) {
@@ -192,6 +161,7 @@ public final class NodeProviders implements Feature {
     }
 
     private Answer askProvider(String peer, Question question) throws IOException {
+        LdapSync sync = scope(question.scope()).sync;
         if (question.ldap().isEmpty() && question.oidc().isEmpty()) {
             return new Answer(Optional.of(sync.run(question.flags())), List.of(), "");
         }
@@ -200,6 +170,7 @@ public final class NodeProviders implements Feature {
         }
         return question.ldap().isPresent()
                 ? new Answer(Optional.of(sync.preview(question.ldap().get(), question.flags())), List.of(), "")
-                : new Answer(Optional.empty(), OidcKeys.fetch(question.oidc().orElseThrow(), TIMEOUT), "");
+                : new Answer(
+                        Optional.empty(), OidcKeys.fetch(question.oidc().orElseThrow(), ScopeProviders.TIMEOUT), "");
     }
 }

@@ -50,7 +50,9 @@ public final class OidcTokens implements TokenVerifier {
                 .map(provider -> new JwtVerifier(
                         provider.keys(),
                         new JwtVerifier.Expected(
-                                provider.issuer(), provider.audience(), AddressClaim.of(provider, cluster.image())),
+                                provider.issuer(),
+                                provider.audience(),
+                                AddressClaim.of(provider, cluster.node().image(), cluster.scope())),
                         clock));
     }
 

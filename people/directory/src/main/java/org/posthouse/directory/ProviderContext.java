@@ -2,10 +2,15 @@ package org.posthouse.directory;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Set;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.ProviderCommand;
 import org.posthouse.cluster.change.Reply;
+import org.posthouse.cluster.directory.Delegations;
+import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.directory.ProviderScopes;
 import org.posthouse.cluster.directory.Providers;
+import org.posthouse.cluster.directory.Tenants;
 import org.posthouse.feature.LocalNode;
 import org.posthouse.link.call.Codec;
 import org.posthouse.wire.LogText;
@@ -14,15 +19,23 @@ import org.posthouse.wire.LogText;
 ///
 /// @param secrets decrypts a secret of the [Providers]
 /// @param wrongPasswords what the directory has rejected lately, at any node
-record ProviderContext(LocalNode node, Codec.Conversion<String, String> secrets, WrongPasswords wrongPasswords) {
+/// @param scope one of the [ProviderScopes]
+record ProviderContext(
+        LocalNode node, String scope, Codec.Conversion<String, String> secrets, WrongPasswords wrongPasswords) {
     private static final Duration SUBMIT_WITHIN = Duration.ofSeconds(30);
 
+    /// Returns the scope's view of the image.
     ClusterImage image() {
-        return node.image();
+        return ProviderScopes.view(node.image(), scope);
+    }
+
+    /// Returns the LDAP groups that are to be read, by DN. A tenant's directory has none.
+    Set<String> groups(DirectoryImage directory) {
+        return scope.equals(Tenants.HOST) ? Delegations.ldapGroups(directory) : Set.of();
     }
 
     Providers providers() {
-        return image().directory().providers();
+        return ProviderScopes.providers(node.image().directory(), scope);
     }
 
     String open(String sealed) throws IOException {
@@ -33,7 +46,7 @@ record ProviderContext(LocalNode node, Codec.Conversion<String, String> secrets,
     ///
     /// @throws IOException if it is refused, or not answered in time
     void submit(ProviderCommand command, Duration deadline) throws IOException {
-        Reply reply = node.submit(command, deadline);
+        Reply reply = node.submit(command.in(scope), deadline);
         if (!reply.accepted()) {
             throw new IOException(reply.message());
         }

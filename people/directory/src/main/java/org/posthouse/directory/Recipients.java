@@ -16,6 +16,7 @@ import org.posthouse.cluster.directory.DirectoryImage.Alias;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.Forward;
 import org.posthouse.cluster.directory.MailingList;
+import org.posthouse.cluster.directory.Tenants;
 
 /// One walk through the directory, from addresses to those behind them. No address is followed twice, so everybody is
 /// found once and circles end. Pure.
@@ -40,6 +41,7 @@ final class Recipients {
     private final Map<String, Redirect> forwards = new HashMap<>();
     private Optional<Redirect> following = Optional.empty();
     private boolean disabled;
+    private boolean delivers;
 
     Recipients(DirectoryImage image, Through through) {
         this.image = image;
@@ -84,6 +86,13 @@ final class Recipients {
         return this;
     }
 
+    /// Also finds who is behind an address of another tenant, as that tenant's door would. Without it, such an address
+    /// is just outside, and so leads to no login and no right.
+    Recipients forDelivery() {
+        delivers = true;
+        return this;
+    }
+
     /// Follows only some users' forwards. The other users get the message themselves.
     Recipients onlyForwards(Predicate<Redirect> followed) {
         passes = followed;
@@ -103,12 +112,17 @@ final class Recipients {
         return found;
     }
 
-    /// The same for targets or members: those that the directory has not are another server's.
-    boolean addAll(List<String> targets) {
+    /// The same for targets or members: those that the directory has not are another server's, and so, in effect, are
+    /// those of another tenant.
+    boolean addAll(String from, List<String> targets) {
         boolean found = false;
         for (String target : targets) {
-            if (image.has(target)) {
+            if (isInside(image, from, target)) {
                 found |= add(target);
+            } else if (delivers && image.has(target)) {
+                Recipients beyond = new Recipients(image, Through.ALIASES);
+                found |= beyond.add(target);
+                outside.addAll(beyond.names());
             } else {
                 if (outside.add(target)) {
                     following.ifPresent(forward -> forwards.put(target, forward));
@@ -117,6 +131,11 @@ final class Recipients {
             }
         }
         return found;
+    }
+
+    /// Whether an alias, list or forward leads to a target without leaving the cluster or its tenant.
+    static boolean isInside(DirectoryImage image, String from, String target) {
+        return image.has(target) && !Tenants.apart(image, from, target);
     }
 
     private boolean follow(String address) {
@@ -129,10 +148,11 @@ final class Recipients {
             return folders.add(new FolderAddress(address, alias.folderHome().get()));
         }
         if (alias != null) {
-            if (through == Through.ALIASES && !alias.targets().stream().allMatch(image::has)) {
+            if (through == Through.ALIASES
+                    && !alias.targets().stream().allMatch(target -> isInside(image, address, target))) {
                 redirects.add(new Redirect(Redirect.Kind.ALIAS, address));
             }
-            return addAll(alias.targets());
+            return addAll(address, alias.targets());
         }
         String plain = Addresses.withoutDetail(address);
         MailingList list = image.lists().get(plain);
@@ -141,7 +161,7 @@ final class Recipients {
         }
         if (list != null && address.equals(plain)) {
             return through == Through.LISTS
-                    ? addAll(list.members())
+                    ? addAll(address, list.members())
                     : redirects.add(new Redirect(Redirect.Kind.LIST, address));
         }
         return add(plain);
@@ -169,11 +189,13 @@ final class Recipients {
             Optional<Redirect> outer = following;
             following =
                     Optional.of(outer.filter(each -> each.keepsCopy() && !copy).orElse(redirect));
-            boolean found = addAll(forward.targets());
+            boolean found = addAll(forward.address(), forward.targets());
             following = outer;
             return found;
         }
-        return new Recipients(image, Through.FORWARDS).except(forward.address()).addAll(forward.targets())
+        return new Recipients(image, Through.FORWARDS)
+                        .except(forward.address())
+                        .addAll(forward.address(), forward.targets())
                 && redirects.add(redirect);
     }
 }

@@ -21,6 +21,7 @@ import org.posthouse.cluster.directory.Forward;
 import org.posthouse.cluster.directory.MailingList;
 import org.posthouse.cluster.directory.MailingList.Posting;
 import org.posthouse.cluster.directory.MovingUsers;
+import org.posthouse.cluster.directory.Tenants;
 import org.posthouse.cluster.flow.Connector;
 import org.posthouse.directory.Recipients.Through;
 import org.posthouse.mail.Octets;
@@ -137,9 +138,13 @@ public final class Redirects {
             case ALIAS -> {
                 Alias alias = image.aliases().get(address);
                 List<String> targets = alias == null ? List.of() : alias.targets();
-                List<String> outside =
-                        targets.stream().filter(target -> !image.has(target)).toList();
-                yield new Expanded(outside, postmaster(image, address), Optional.empty());
+                List<String> outside = targets.stream()
+                        .filter(target -> !Recipients.isInside(image, address, target))
+                        .toList();
+                yield new Expanded(
+                        behind(image, address, outside, Through.ALIASES, passes).names(),
+                        postmaster(image, address),
+                        Optional.empty());
             }
             case LIST -> {
                 MailingList list = image.lists().get(address);
@@ -161,8 +166,11 @@ public final class Redirects {
 
     private static Recipients behind(
             DirectoryImage image, String address, List<String> targets, Through through, Predicate<Redirect> passes) {
-        Recipients found = new Recipients(image, through).except(address).onlyForwards(passes);
-        found.addAll(targets);
+        Recipients found = new Recipients(image, through)
+                .except(address)
+                .onlyForwards(passes)
+                .forDelivery();
+        found.addAll(address, targets);
         return found;
     }
 
@@ -173,6 +181,7 @@ public final class Redirects {
                 .filter(this::isOurs)
                 .map(address -> Addresses.domain(Addresses.spelledAsIn(image, address.toLowerCase(Locale.ROOT))))
                 .findFirst()
+                .or(() -> Tenants.domains(image, Tenants.HOST).stream().findFirst())
                 .or(() -> image.domains().keySet().stream().findFirst())
                 .map(domain -> "postmaster@" + domain);
     }
@@ -229,11 +238,11 @@ public final class Redirects {
         }
         if (list.posting() == Posting.ANYONE
                 || account.equals(list.owner())
-                || (list.posting() == Posting.USERS && !account.isEmpty())) {
+                || (list.posting() == Posting.USERS && !account.isEmpty() && !Tenants.apart(image, account, address))) {
             return true;
         }
         Recipients allowed = new Recipients(image.withoutForwards(), Through.LISTS);
-        allowed.addAll(list.senders());
+        allowed.addAll(address, list.senders());
         if (list.posting() != Posting.OWNER) {
             allowed.add(address);
         }

@@ -97,7 +97,7 @@ class DirectoryTest {
         var forwards = new TreeMap<>(
                 Map.of("user1@example.org", new Forward("user1@example.org", List.of("user2@example.org"), false)));
         var image = new DirectoryImage(
-                known.domains(), known.users(), known.aliases(), null, forwards, lists, null, null, null, null);
+                known.domains(), known.users(), known.aliases(), null, forwards, lists, null, null, null, null, null);
         Groups groups = new Groups();
         assertThat(groups.has(image, "outer@example.org", "user1@example.org")).isTrue();
         assertThat(groups.has(image, "outer@example.org", "user2@example.org")).isFalse();

@@ -11,6 +11,7 @@ import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.directory.Providers;
+import org.posthouse.cluster.directory.Tenants;
 import org.posthouse.feature.DirectNode;
 import org.posthouse.feature.DirectNodes;
 import org.posthouse.testkit.Wait;
@@ -60,7 +61,11 @@ final class FakeCluster extends DirectNode implements InstantSource {
 
     /// Secrets are stored in the clear here.
     ProviderContext context() {
-        return new ProviderContext(this, secret -> secret, wrong);
+        return context(Tenants.HOST);
+    }
+
+    ProviderContext context(String scope) {
+        return new ProviderContext(this, scope, secret -> secret, wrong);
     }
 
     Providers providers() {

@@ -41,9 +41,7 @@ class LdapProfilesTest extends LdapFixture {
     }
 
     private Optional<byte[]> shown(LdapPhotos photos, String name) {
-        return Optional.ofNullable(
-                        photos.byLdapId().get(user(name).ldap().orElseThrow().id()))
-                .flatMap(photos::read);
+        return Optional.ofNullable(photos.byUser().get(user(name).storedAs())).flatMap(photos::read);
     }
 
     private static Command hiding(String name, boolean hidden) {
@@ -116,7 +114,7 @@ class LdapProfilesTest extends LdapFixture {
         restarted.sync();
 
         assertThat(fetches).hasValue(0);
-        assertThat(restarted.byLdapId().values())
+        assertThat(restarted.byUser().values())
                 .extracting(Photos.Photo::format)
                 .containsExactlyInAnyOrder("JPEG", "PNG");
         assertThat(shown(restarted, "ann")).contains(JPEG);

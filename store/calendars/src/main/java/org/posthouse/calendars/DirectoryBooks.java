@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.posthouse.calendars.format.ContactCards;
 import org.posthouse.calendars.format.ItemFacts;
 import org.posthouse.calendars.format.TimeRange;
@@ -22,9 +23,10 @@ import org.posthouse.cluster.directory.DirectoryListing;
 import org.posthouse.cluster.directory.Photos;
 import org.posthouse.cluster.directory.Photos.Photo;
 import org.posthouse.cluster.directory.Profile;
+import org.posthouse.cluster.directory.Tenants;
 
-/// The users, team mailboxes and lists of each domain as an address book. A change of the directory makes only the
-/// cards of those who are new or have changed. Photos are read when a card is.
+/// The users, team mailboxes and lists of each domain or tenant as an address book. A change of the directory makes
+/// only the cards of those who are new or have changed. Photos are read when a card is.
 public final class DirectoryBooks {
     private static final String END = "END:VCARD\r\n";
     private static final int LINE_CHARS = 72;
@@ -69,41 +71,44 @@ public final class DirectoryBooks {
         this.photos = photos;
     }
 
-    /// That of a user's domain.
+    /// That of a user's tenant, or else domain.
     @SuppressWarnings("ReferenceEquality")
     // Justification: an image keeps the maps that did not change, and comparing their contents is what this avoids.
     public synchronized ItemSource of(DirectoryImage directory, String user) {
-        Map<String, Photo> photosNow = photos.byLdapId();
+        Map<String, Photo> photosNow = photos.byUser();
         if (peopleFrom.users() != directory.users()
                 || peopleFrom.lists() != directory.lists()
+                || peopleFrom.domains() != directory.domains()
                 || photosFrom != photosNow) {
             upToDate.clear();
             peopleFrom = directory;
             photosFrom = photosNow;
         }
-        String atDomain = user.substring(user.lastIndexOf('@'));
-        Book book = books.getOrDefault(atDomain, new Book(StoredItem.hash(""), new TreeMap<>(), Map.of(), photos));
-        if (upToDate.add(atDomain)) {
-            Map<String, Person> people = people(atDomain);
+        boolean ofTenant = DirectoryListing.search(directory, "domain", user).equals("tenant");
+        String key = ofTenant ? Tenants.nameOf(directory, user) : user.substring(user.lastIndexOf('@'));
+        Book book = books.getOrDefault(key, new Book(StoredItem.hash(""), new TreeMap<>(), Map.of(), photos));
+        if (upToDate.add(key)) {
+            Map<String, Person> people =
+                    people(address -> DirectoryListing.colleagues(directory, "domain", user, address));
             book = book.people.equals(people) ? book : revised(book, people);
-            books.put(atDomain, book);
+            books.put(key, book);
         }
         return book;
     }
 
     /// By address.
-    private Map<String, Person> people(String atDomain) {
+    private Map<String, Person> people(Predicate<String> listed) {
         Map<String, Person> found = new HashMap<>();
         peopleFrom.users().values().stream()
-                .filter(user -> user.address().endsWith(atDomain) && DirectoryListing.user(user))
+                .filter(user -> listed.test(user.address()) && DirectoryListing.user(user))
                 .forEach(user -> found.put(
                         user.address(),
                         new Person(
                                 user.displayName(),
                                 user.profile(),
-                                user.ldap().map(account -> photosFrom.get(account.id())))));
+                                user.ldap().map(_ -> photosFrom.get(user.storedAs())))));
         peopleFrom.lists().values().stream()
-                .filter(list -> list.address().endsWith(atDomain) && DirectoryListing.list(list))
+                .filter(list -> listed.test(list.address()) && DirectoryListing.list(list))
                 .forEach(list -> found.put(list.address(), new Person("", Profile.NONE, Optional.empty())));
         return found;
     }

@@ -63,7 +63,7 @@ class DirectoryBooksTest {
         AtomicReference<Map<String, Photos.Photo>> known = new AtomicReference<>(Map.of());
         var withPhotos = new DirectoryBooks(new Photos() {
             @Override
-            public Map<String, Photo> byLdapId() {
+            public Map<String, Photo> byUser() {
                 return known.get();
             }
 
@@ -78,7 +78,7 @@ class DirectoryBooksTest {
                 "bob@example.org",
                 fromLdap("bob@example.org", Profile.NONE.withHidden(true)))));
         ItemSource before = withPhotos.of(directory, "bob@example.org");
-        known.set(Map.of("id=ann@example.org", new Photos.Photo("d", "JPEG", photoBytes)));
+        known.set(Map.of("ann@example.org", new Photos.Photo("d", "JPEG", photoBytes)));
 
         ItemSource book = withPhotos.of(directory, "bob@example.org");
 

@@ -146,6 +146,9 @@ public final class PublicFolders {
     }
 
     private Rights rights(Mailbox folder, String user, Function<String, Optional<Mailbox>> byName) {
+        if (store.isWalledOff(folder, user)) {
+            return Rights.NONE;
+        }
         Optional<String> above = PublicFolder.holdsFor(folder.name());
         if (above.isEmpty()) {
             return granted(folder.acl(), user);

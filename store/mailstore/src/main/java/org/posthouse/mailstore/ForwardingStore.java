@@ -35,6 +35,11 @@ public abstract class ForwardingStore implements MailStore {
     }
 
     @Override
+    public boolean apart(String one, String other) {
+        return behind.apart(one, other);
+    }
+
+    @Override
     public boolean inGroup(String list, String user) {
         return behind.inGroup(list, user);
     }

@@ -43,6 +43,16 @@ public interface MailStore {
         return this;
     }
 
+    /// Whether two addresses or domains belong to different tenants.
+    default boolean apart(String one, String other) {
+        return false;
+    }
+
+    /// Whether a mailbox is another tenant's, so that no grant counts for the user.
+    default boolean isWalledOff(Mailbox mailbox, String user) {
+        return apart(Mailbox.home(mailbox.user(), mailbox.name()), user);
+    }
+
     /// Whether a user is among those whom a list of the directory reaches.
     default boolean inGroup(String list, String user) {
         return false;

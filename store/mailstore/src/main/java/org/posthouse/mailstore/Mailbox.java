@@ -1,5 +1,7 @@
 package org.posthouse.mailstore;
 
+import java.util.Locale;
+
 /// A mailbox.
 ///
 /// @param id never reused in its virtual server; survives a rename
@@ -42,5 +44,11 @@ public record Mailbox(
     /// Whether it is a public folder.
     public boolean isPublic() {
         return user.equals(PUBLIC);
+    }
+
+    /// Returns the address or domain that decides a mailbox's tenant. A public or shared folder belongs to the domain
+    /// that its top-level folder is named after.
+    public static String home(String owner, String name) {
+        return communal(owner) ? name.split("[/ ]", 2)[0].toLowerCase(Locale.ROOT) : owner;
     }
 }

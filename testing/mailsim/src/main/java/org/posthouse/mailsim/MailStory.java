@@ -27,9 +27,7 @@ record MailStory(long seed, int servers, boolean farCopy, List<StoryStep> steps)
     /// Makes up a story from about half of the features and faults.
     static MailStory of(long seed, int length) {
         RandomGenerator random = new SplittableRandom(seed);
-        List<String> features = StepCatalog.ALL.stream()
-                .map(StepKind::feature)
-                .distinct()
+        List<String> features = StepCatalog.features(seed)
                 .filter(feature -> random.nextDouble() < chance(feature))
                 .toList();
         List<StepKind> kinds = StepCatalog.ALL.stream()

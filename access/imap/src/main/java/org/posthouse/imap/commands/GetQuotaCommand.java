@@ -30,7 +30,7 @@ final class GetQuotaCommand implements ImapCommand {
 
     private static List<QuotaLines.Root> known(Session session, String root) {
         Mailboxes mailboxes = session.mailboxes();
-        if (root.equals(session.user()) || (root.equals(Mailbox.SHARED) && mailboxes.administers())) {
+        if (root.equals(session.user()) || (root.equals(Mailbox.SHARED) && mailboxes.administersServer())) {
             return QuotaLines.ofOwner(session, root);
         }
         Visible folder = mailboxes.isPublic(root) ? mailboxes.readable(root) : null;

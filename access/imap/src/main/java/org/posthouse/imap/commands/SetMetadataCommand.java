@@ -74,7 +74,7 @@ final class SetMetadataCommand implements ImapCommand {
         if (entries.stream().anyMatch(each -> each.entry().equals(Annotation.SPECIAL_USE))) {
             throw new No("CANNOT", "Only mailboxes have special uses");
         }
-        if (shares && !session.mailboxes().administers()) {
+        if (shares && !session.mailboxes().administersServer()) {
             throw new No("NOPERM", "Only an administrator of shared mailboxes may set shared server metadata");
         }
     }

@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.posthouse.calendars.DirectoryBooks;
 import org.posthouse.calendars.ItemSource;
 import org.posthouse.calendars.UserCollections;
 import org.posthouse.cluster.ClusterImage;
-import org.posthouse.cluster.MailSettings;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.jmap.BlobReader;
 import org.posthouse.jmap.Blobs;
@@ -27,6 +27,7 @@ import org.posthouse.jmap.protocol.Arguments;
 import org.posthouse.jmap.protocol.Ids;
 import org.posthouse.jmap.protocol.MethodException;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.scheduling.People;
 import org.posthouse.scheduling.share.SharedBooks;
 import org.posthouse.wire.TrustedClock;
 import org.posthouse.wire.budget.CachePool;
@@ -47,11 +48,11 @@ public final class JmapContacts implements Jmap.Extension {
     final Function<UserCollections, List<SharedBooks.Book>> shared;
 
     private final Supplier<DirectoryImage> people;
-    private final BooleanSupplier listsPeople;
+    private final Predicate<String> listsPeople;
     private final BooleanSupplier available;
     private final DirectoryBooks directory;
 
-    /// @param listsPeople whether the directory is offered
+    /// @param listsPeople whether the directory is offered to a user
     /// @param available whether all nodes know address books
     /// @param indexBytesMax the memory that queries may take for one account
     public JmapContacts(
@@ -59,7 +60,7 @@ public final class JmapContacts implements Jmap.Extension {
             Supplier<DirectoryImage> people,
             DirectoryBooks directory,
             Function<UserCollections, List<SharedBooks.Book>> shared,
-            BooleanSupplier listsPeople,
+            Predicate<String> listsPeople,
             BooleanSupplier available,
             InstantSource clock,
             long indexBytesMax) {
@@ -80,7 +81,7 @@ public final class JmapContacts implements Jmap.Extension {
                 () -> image.get().directory(),
                 directory,
                 shared::of,
-                () -> !image.get().settings().get(MailSettings.DIRECTORY_SEARCH).equals("off"),
+                user -> People.of(image.get()).searches(user),
                 () -> image.get().featureLevel() >= ClusterImage.CALENDARS_LEVEL,
                 TrustedClock.system().stamps(),
                 CachePool.SHARED.bytesMax());
@@ -116,7 +117,7 @@ public final class JmapContacts implements Jmap.Extension {
         ObjectNode accounts = session.withObjectProperty("accounts");
         offer(accounts.withObjectProperty(Ids.account(user)), true);
         offerReadOnly(accounts.putObject(SHARED), "Shared address books");
-        if (listsPeople.getAsBoolean()) {
+        if (listsPeople.test(user)) {
             offerReadOnly(accounts.putObject(DIRECTORY), "Directory");
         }
     }
@@ -159,7 +160,7 @@ public final class JmapContacts implements Jmap.Extension {
     }
 
     Optional<ItemSource> directory(String user) {
-        return listsPeople.getAsBoolean() ? Optional.of(directory.of(people.get(), user)) : Optional.empty();
+        return listsPeople.test(user) ? Optional.of(directory.of(people.get(), user)) : Optional.empty();
     }
 
     /// The account that `accountId` names.
@@ -169,7 +170,8 @@ public final class JmapContacts implements Jmap.Extension {
                     "accountNotSupportedByMethod", "contacts are available once the upgrade is finished");
         }
         String id = arguments.required("accountId");
-        if (id.equals(SHARED) || (id.equals(DIRECTORY) && listsPeople.getAsBoolean())) {
+        if (id.equals(SHARED)
+                || (id.equals(DIRECTORY) && listsPeople.test(call.caller().user()))) {
             MailAccount own =
                     call.accounts().local(Ids.account(call.caller().user())).orElseThrow();
             return new ContactAccount(this, own, id.equals(SHARED) ? Kind.SHARED : Kind.DIRECTORY);

@@ -33,6 +33,7 @@ import org.posthouse.mail.Rights;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Annotation;
 import org.posthouse.mailstore.CommandId;
+import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.StoreException;
 
 /// `Mailbox/set` (RFC 8621 section 2.5). Of a public folder, a user sets only `isSubscribed`, `sortOrder` and
@@ -309,6 +310,9 @@ public final class MailboxSet implements JmapMethod {
             throw SetError.invalid("parentId", "a mailbox cannot be moved below itself");
         }
         String path = MailboxNames.canonical(above + name);
+        if (account.store().apart(Mailbox.home(account.owner(), path), account.user())) {
+            throw SetError.forbidden("you may not make mailboxes there");
+        }
         if (!MailboxNames.fits(path)) {
             throw SetError.invalid(
                     "parentId",

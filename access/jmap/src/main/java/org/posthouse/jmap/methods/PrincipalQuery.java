@@ -29,7 +29,7 @@ public final class PrincipalQuery implements JmapMethod {
         Predicate<String> filter = QueryTerms.filter(arguments, (name, condition) -> switch (name) {
             case "email", "name", "text" -> {
                 String sought = condition.required(name).toLowerCase(Locale.ROOT);
-                Optional<String> named = call.accounts().cluster().user(sought);
+                Optional<String> named = Principals.user(call, sought);
                 named.ifPresent(candidates::add);
                 List<String> found = name.equals("email")
                         ? List.of()

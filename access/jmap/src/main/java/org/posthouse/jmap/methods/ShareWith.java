@@ -83,8 +83,7 @@ final class ShareWith {
         for (Map.Entry<String, JsonNode> each : wanted.properties()) {
             if (!each.getValue().equals(before.get(each.getKey()))) {
                 String identifier = Principals.identifier(each.getKey())
-                        .filter(named -> entries.containsKey(named)
-                                || Principals.exists(call.accounts().cluster(), named))
+                        .filter(named -> entries.containsKey(named) || Principals.exists(call, named))
                         .orElseThrow(() -> SetError.invalid(PROPERTY, "there is no principal " + each.getKey()));
                 if (identifier.equals(account.owner())) {
                     throw SetError.invalid(PROPERTY, "a mailbox cannot be shared with its owner");

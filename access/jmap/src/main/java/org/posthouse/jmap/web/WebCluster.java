@@ -11,6 +11,7 @@ import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.WebResource;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.directory.Tenants;
 import org.posthouse.feature.LocalNode;
 import org.posthouse.jmap.Colleagues;
 import org.posthouse.jmap.Jmap;
@@ -138,6 +139,9 @@ record WebCluster(LocalNode node, String server, ClusterStores stores, Colleague
 
     @Override
     public Rights rights(String user, Mailbox mailbox) {
+        if (Tenants.apart(node.image().directory(), Mailbox.home(mailbox.user(), mailbox.name()), user)) {
+            return Rights.NONE;
+        }
         if (mailbox.user().equals(Mailbox.SHARED) && administers(user, mailbox)) {
             return Rights.ALL;
         }

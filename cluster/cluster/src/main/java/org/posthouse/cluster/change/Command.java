@@ -32,6 +32,7 @@ public sealed interface Command {
                     UserImportCommand,
                     ReportAddress,
                     RestoreCommand,
+                    TenantCommand,
                     ScanCommand,
                     RecoverGroup,
                     SetSite,

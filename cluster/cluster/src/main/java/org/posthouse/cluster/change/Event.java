@@ -45,7 +45,8 @@ public sealed interface Event {
                     RegistryUpdated,
                     RestoreEvent,
                     ScanEvent,
-                    SiteSet {
+                    SiteSet,
+                    TenantEvent {
         /// As [Event#needsLevel].
         int level();
 
@@ -423,7 +424,7 @@ public sealed interface Event {
             case StateChanged _, GroupDeleted _, GroupRenamed _, GroupWanted _, GroupPolicySet _ -> List.of();
             case FailoverCounted _, FailoversForgotten _, OfDisk _, OfDirectory _, OfFrontEnd _ -> List.of();
             case AccessEvent _, AcmeChanged _, AddressingEvent _, MailFlowEvent _, MailPropertySet _ -> List.of();
-            case NodeAddressChanged _ -> List.of();
+            case NodeAddressChanged _, TenantEvent _ -> List.of();
             case ProviderEvent _, PublicAddressEvent _, RegistryUpdated _, ScanEvent _, SiteSet _ -> List.of();
             case RestoreEvent.SettingsRestored _, RestoreEvent.DirectoryRestored _, GroupRecovered _ -> List.of();
         };

@@ -17,7 +17,10 @@ import org.posthouse.cluster.directory.LdapGroup;
 import org.posthouse.cluster.directory.LdapMerge;
 import org.posthouse.cluster.directory.LdapSource;
 import org.posthouse.cluster.directory.OidcProvider;
+import org.posthouse.cluster.directory.ProviderScopes;
 import org.posthouse.cluster.directory.Providers;
+import org.posthouse.cluster.directory.TenantDecisions;
+import org.posthouse.cluster.directory.Tenants;
 import org.posthouse.cluster.directory.UserMentions;
 
 /// An operator sets the [Providers], or a node tells what it has read from them.
@@ -27,6 +30,14 @@ public sealed interface ProviderCommand extends Command.Family {
 
     /// Sets or removes the OpenID provider.
     record SetOidc(Optional<OidcProvider> provider) implements ProviderCommand {}
+
+    /// A command for the providers of a tenant.
+    record ForTenant(String tenant, ProviderCommand inner) implements ProviderCommand {}
+
+    /// Returns this command for one of the [ProviderScopes].
+    default ProviderCommand in(String scope) {
+        return scope.equals(Tenants.HOST) ? this : new ForTenant(scope, this);
+    }
 
     /// What a node has read.
     sealed interface Reading extends ProviderCommand {
@@ -63,16 +74,37 @@ public sealed interface ProviderCommand extends Command.Family {
         return switch (this) {
             case SetLdap _, SetOidc _ -> Origin.OPERATOR;
             case Reading _ -> Origin.NODE;
+            case ForTenant c -> c.inner().givenBy();
         };
     }
 
     @Override
     default Decision decide(ClusterImage image, long now) {
+        String scope = this instanceof ForTenant c ? c.tenant() : Tenants.HOST;
+        if (this instanceof ForTenant && !image.directory().tenants().containsKey(scope)) {
+            return TenantDecisions.noTenant(scope);
+        }
+        Decision decision =
+                (this instanceof ForTenant c ? c.inner() : this).decideIn(ProviderScopes.view(image, scope));
+        return ProviderScopes.isWhole(image.directory(), scope)
+                ? decision
+                : new Decision(
+                        decision.events().stream()
+                                .map(event -> event instanceof ProviderEvent inner
+                                        ? new ProviderEvent.InScope(scope, inner)
+                                        : event)
+                                .toList(),
+                        decision.reply());
+    }
+
+    /// @param image a scope's view
+    private Decision decideIn(ClusterImage image) {
         Providers providers = image.directory().providers();
         if (this instanceof Reading reading && reading.revision() != providers.revision()) {
             return Decision.refused("the provider's settings were changed meanwhile");
         }
         return switch (this) {
+            case ForTenant _ -> Decision.refused("a command is for one tenant only");
             case SetLdap c -> decided(new ProviderEvent.LdapSet(c.source()));
             case SetOidc c -> decided(new ProviderEvent.OidcSet(c.provider()));
             case SyncLdapUsers c -> sync(image, c.updates());

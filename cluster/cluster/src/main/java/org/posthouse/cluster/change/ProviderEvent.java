@@ -15,6 +15,7 @@ import org.posthouse.cluster.directory.LdapGroup;
 import org.posthouse.cluster.directory.LdapSource;
 import org.posthouse.cluster.directory.LdapUsers;
 import org.posthouse.cluster.directory.OidcProvider;
+import org.posthouse.cluster.directory.ProviderScopes;
 import org.posthouse.cluster.directory.Providers;
 
 /// Something happened to the [Providers], or came from them.
@@ -38,6 +39,9 @@ public sealed interface ProviderEvent extends Event.Family {
 
     /// A problem has begun, or with the reason `""` ended.
     record ProviderProblemNoted(Providers.Kind kind, String reason) implements ProviderEvent {}
+
+    /// An event in the view of one of the [ProviderScopes].
+    record InScope(String scope, ProviderEvent inner) implements ProviderEvent {}
 
     /// A user with the aliases of the entry.
     ///
@@ -93,6 +97,7 @@ public sealed interface ProviderEvent extends Event.Family {
             case OidcSet e ->
                 level(e.provider().filter(OidcProvider::acceptUnverified).isPresent());
             case LdapGroupPut _ -> ClusterImage.ORGANISATION_LEVEL;
+            case InScope _ -> ClusterImage.ACCOUNTS_LEVEL;
             case LdapUsersPut _, OidcKeysLoaded _, ProviderProblemNoted _ -> Providers.LEVEL;
         };
     }
@@ -111,6 +116,11 @@ public sealed interface ProviderEvent extends Event.Family {
                                         + String.join(", ", source.connection().servers()))
                                 .orElse("no users come from LDAP any more");
                     case LdapUsersPut e -> e.summary();
+                    case InScope e ->
+                        e.inner()
+                                .told()
+                                .map(told -> ProviderScopes.label(e.scope()) + told)
+                                .orElse("");
                     case LdapGroupPut(String dn, LdapGroup group) ->
                         "LDAP group " + dn
                                 + (group.problem().isEmpty()
@@ -147,6 +157,10 @@ public sealed interface ProviderEvent extends Event.Family {
                         e.users().forEach(users::put);
                         yield users.image();
                     }
+                    case InScope e ->
+                        ProviderScopes.change(
+                                        image, e.scope(), view -> e.inner().applyTo(view, version, at))
+                                .directory();
                     case OidcSet e -> directory.providers(providers.withOidc(e.provider(), version));
                     case OidcKeysLoaded e ->
                         directory.providers(providers.withOidc(
@@ -172,6 +186,7 @@ public sealed interface ProviderEvent extends Event.Family {
                                         put.user().on(by.apply(put.user().virtualServer()))))
                                 .toList(),
                         e.summary());
+            case InScope e -> new InScope(e.scope(), e.inner().renamed(by));
             case LdapGroupPut _, OidcSet _, OidcKeysLoaded _, ProviderProblemNoted _ -> this;
         };
     }

@@ -100,7 +100,8 @@ public sealed interface RestoreEvent extends Event.Family {
                             : new Providers(
                                     rows.providers().ldap(), rows.providers().oidc(), version, List.of()),
                     merged(granted.delegations(), rows::has, rows.delegations()),
-                    merged(granted.ldapGroups(), _ -> false, rows.ldapGroups())));
+                    merged(granted.ldapGroups(), _ -> false, rows.ldapGroups()),
+                    merged(here.tenants(), _ -> false, rows.tenants())));
         }
 
         private static <T> SortedMap<String, T> merged(

@@ -53,7 +53,7 @@ public final class RestrictedRole {
             case Command.DeleteResource _, Command.RenameResource _, Command.AddPossibleOwner _ -> allowed;
             case Command.RemovePossibleOwner _, Command.SetNodeDuty _, Command.WriteOffNode _ -> allowed;
             case Command.DrainFrontEnd _, Command.ResumeFrontEnd _, Command.SetFrontEndProperty _ -> allowed;
-            case ReportAddress _, SetSite _ -> allowed;
+            case ReportAddress _, SetSite _, TenantCommand _ -> allowed;
             case Command.AddDomain _, Command.SetDomainProperty _, Command.RemoveDomain _, Command.AddUser _ -> allowed;
             case Command.AddUsers _, Command.RemoveUser _, Command.RestoreUser _, Command.SetPassword _ -> allowed;
             case Command.SetEnabled _, Command.SetQuota _, Command.AddAlias _, Command.SetAlias _ -> allowed;

@@ -28,6 +28,7 @@ import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.directory.AliasDecisions;
 import org.posthouse.cluster.directory.DirectoryDecisions;
+import org.posthouse.cluster.directory.TenantUse;
 import org.posthouse.cluster.heartbeat.Facts;
 
 /// The coordinator's decisions: an image, a command and the time in, events and an answer out. Changes nothing and
@@ -48,7 +49,10 @@ public final class Coordinator {
         Decision decision = names.created(decideAtAnyLevel(names.named(input), names.named(command), now));
         int needed =
                 decision.events().stream().mapToInt(Event::needsLevel).max().orElse(1);
-        Optional<String> taken = PublicAddresses.refusal(image, decision.events());
+        Optional<String> taken = PublicAddresses.refusal(image, decision.events())
+                .or(() -> command instanceof Command.Request
+                        ? Optional.empty()
+                        : TenantUse.refusal(image, decision.events()));
         if (taken.isPresent()) {
             return Decision.refused(taken.get());
         }

@@ -110,6 +110,10 @@ public final class AddressingDecisions {
     /// @param added the addresses that the command adds
     private static Decision put(ClusterImage image, MailingList list, List<String> added) {
         int members = list.members().size();
+        if (Tenants.apart(image.directory(), list.owner(), list.address())) {
+            return Decision.refused(
+                    "the owner of a list must be a user of its tenant, which " + list.owner() + " is not");
+        }
         if (!image.directory().users().containsKey(list.owner())) {
             return Decision.refused(
                     "the owner of a list must be a user of this cluster, which " + list.owner() + " is not");
@@ -150,6 +154,15 @@ public final class AddressingDecisions {
         if (command.recipients().orElse(0) < 0) {
             return Decision.refused("the limit must be 0 (none) or more recipients");
         }
+        int ceiling = Tenants.of(image.directory(), command.address())
+                .map(tenant -> tenant.limits().hourly())
+                .orElse(0);
+        if (ceiling > 0
+                && command.recipients()
+                        .filter(wanted -> wanted == 0 || wanted > ceiling)
+                        .isPresent()) {
+            return Decision.refused("the tenant's limit is " + ceiling + " outside recipients an hour for each user");
+        }
         var event = new AddressingEvent.HourlyLimitSet(command.address(), command.recipients());
         int limit = event.applyTo(image, 0, 0).directory().hourlyLimit(command.address());
         return Decision.decided(
@@ -183,16 +196,20 @@ public final class AddressingDecisions {
         return Optional.empty();
     }
 
-    /// Refuses to remove an address that another depends on. A user who goes leaves all lists.
+    /// Refuses to remove an address that another depends on. A user who goes leaves all lists. For another tenant it is
+    /// an address outside.
     public static Optional<Decision> stillNamed(DirectoryImage directory, String address) {
         boolean user = directory.users().containsKey(address);
         Stream<String> aliases = directory.aliases().values().stream()
-                .filter(alias -> alias.targets().contains(address))
+                .filter(alias ->
+                        alias.targets().contains(address) && !Tenants.apart(directory, alias.address(), address))
                 .map(alias -> "alias " + alias.address() + " leads to ");
         Stream<String> forwards = directory.forwards().values().stream()
-                .filter(forward -> forward.targets().contains(address))
+                .filter(forward ->
+                        forward.targets().contains(address) && !Tenants.apart(directory, forward.address(), address))
                 .map(forward -> "the forward of " + forward.address() + " leads to ");
         Stream<String> lists = directory.lists().values().stream()
+                .filter(list -> !Tenants.apart(directory, list.address(), address))
                 .filter(list -> user
                         ? list.owner().equals(address)
                         : list.members().contains(address) || list.senders().contains(address))

@@ -164,9 +164,15 @@ public final class DelegationDecisions {
 
     private static Optional<String> objection(DirectoryImage directory, String address, String grantee) {
         if (Delegation.ldapGroup(grantee).isPresent()) {
+            if (!ProviderScopes.ofLdap(directory, address).equals(Tenants.HOST)) {
+                return Optional.of("the groups of a tenant's own LDAP directory cannot be members; use a list");
+            }
             return directory.providers().ldap().isPresent()
                     ? Optional.empty()
                     : Optional.of("an LDAP group needs a directory; see 'posthouse ldap set --help'");
+        }
+        if (Tenants.apart(directory, grantee, address)) {
+            return Optional.of(grantee + " is not of the same tenant");
         }
         // A list that is its own delegate lets its members send as the list.
         if (grantee.equals(address) && !directory.lists().containsKey(address)) {

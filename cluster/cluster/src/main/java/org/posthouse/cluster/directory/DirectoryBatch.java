@@ -22,6 +22,7 @@ import org.posthouse.cluster.change.ReportAddress;
 import org.posthouse.cluster.change.RestoreCommand;
 import org.posthouse.cluster.change.ScanCommand;
 import org.posthouse.cluster.change.SetSite;
+import org.posthouse.cluster.change.TenantCommand;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.change.UserImportCommand;
 import org.posthouse.cluster.directory.DirectoryImage.User;
@@ -79,7 +80,7 @@ public final class DirectoryBatch {
                     case AddressingCommand.SetSendRight _ -> OTHER;
                     case AddressingCommand.SetHourlyLimit _, AddressingCommand.ReportHourlyLimit _ -> OTHER;
                     case Command.Internal _, Command.OfGroup _, Command.OfResource _, Command.OfNode _ -> OTHER;
-                    case RecoverGroup _ -> OTHER;
+                    case RecoverGroup _, TenantCommand _ -> OTHER;
                     case Command.OfFrontEnd _, Command.SetClusterProperty _, Command.Request _ -> OTHER;
                     case AccessCommand _, AcmeCommand _, MailFlowCommand _, ProviderCommand _ -> OTHER;
                     case PublicAddressCommand _, RestoreCommand _, ScanCommand _, UpdateRegistry _ -> OTHER;

@@ -3,6 +3,7 @@ package org.posthouse.cluster.directory;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -44,19 +45,29 @@ public final class DirectoryDecisions {
         if (!image.directory().domains().containsKey(name)) {
             return Decision.refused("no domain " + name);
         }
-        String ending = "@" + name;
-        boolean used = image.directory().users().keySet().stream().anyMatch(address -> address.endsWith(ending))
-                || image.directory().aliases().keySet().stream().anyMatch(address -> address.endsWith(ending));
-        if (image.directory().lists().keySet().stream().anyMatch(address -> address.endsWith(ending))) {
-            return Decision.refused("domain " + name + " still has lists; remove them first");
-        }
-        if (used) {
-            return Decision.refused("domain " + name + " still has users or aliases; remove them first");
-        }
-        return DomainAliasDecisions.stillAliased(image.directory(), name)
+        return stillUsed(image.directory(), name)
+                .or(() -> DomainAliasDecisions.stillAliased(image.directory(), name))
                 .map(Decision::refused)
                 .orElseGet(
                         () -> Decision.decided(new Event.DomainRemoved(name), "mail for " + name + " is refused now"));
+    }
+
+    /// Says why a domain is not empty. Whoever got a tenant's domain next could restore its removed users.
+    static Optional<String> stillUsed(DirectoryImage directory, String name) {
+        Predicate<String> inside = address -> address.endsWith("@" + name);
+        if (directory.lists().keySet().stream().anyMatch(inside)) {
+            return Optional.of("domain " + name + " still has lists; remove them first");
+        }
+        if (directory.users().keySet().stream().anyMatch(inside)
+                || directory.aliases().keySet().stream().anyMatch(inside)) {
+            return Optional.of("domain " + name + " still has users or aliases; remove them first");
+        }
+        return directory.removed().values().stream()
+                .map(removed -> removed.user().address())
+                .filter(inside.and(address -> Tenants.of(directory, address).isPresent()))
+                .findFirst()
+                .map(address -> "the mail of the removed user " + address
+                        + " is still kept; wait until it is deleted, or see 'posthouse user remove --delete-now'");
     }
 
     public static Decision setDomainProperty(ClusterImage image, Command.SetDomainProperty command) {
@@ -67,14 +78,22 @@ public final class DirectoryDecisions {
         if (command.property().equals(DirectoryImage.Domain.ALIAS_OF)) {
             return DomainAliasDecisions.set(image, domain, command.value());
         }
+        if (command.property().equals(DirectoryImage.Domain.TENANT)) {
+            return TenantDecisions.assign(image, domain, canonical(command.value()));
+        }
+        if (command.property().equals(DirectoryImage.Domain.DIRECTORY_SEARCH)) {
+            return setDirectorySearch(image, domain, canonical(command.value()));
+        }
         if (!command.property().equals(DirectoryImage.Domain.POSTMASTER)) {
-            return Decision.refused("no property '" + command.property() + "'; there is postmaster, and alias-of");
+            return Decision.refused("no property '" + command.property()
+                    + "'; there are postmaster, alias-of, tenant and directory-search");
         }
         String address = canonical(command.value());
-        if (!address.isEmpty() && !image.directory().has(address)) {
+        if (!address.isEmpty()
+                && (!image.directory().has(address) || Tenants.apart(image.directory(), address, domain.name()))) {
             return noUser(address);
         }
-        var changed = new DirectoryImage.Domain(domain.name(), address, domain.aliasOf());
+        var changed = domain.withPostmaster(address);
         String who = image.directory()
                 .with(new Event.DomainSet(changed))
                 .postmaster(domain.name())
@@ -82,6 +101,17 @@ public final class DirectoryDecisions {
         return Decision.decided(
                 new Event.DomainSet(changed),
                 "mail for postmaster@" + domain.name() + " and abuse@" + domain.name() + " reaches " + who);
+    }
+
+    private static Decision setDirectorySearch(ClusterImage image, DirectoryImage.Domain domain, String value) {
+        if (image.featureLevel() < ClusterImage.ACCOUNTS_LEVEL) {
+            return Decision.refused("a domain has its own directory-search after 'posthouse upgrade --finish'");
+        }
+        return List.of("", "off", "domain").contains(value)
+                ? Decision.decided(
+                        new Event.DomainSet(domain.withDirectorySearch(value)),
+                        "directory-search of " + domain.name() + " is " + (value.isEmpty() ? "the default" : value))
+                : Decision.refused("directory-search of a domain is off, domain, or empty for the default");
     }
 
     public static Decision addUser(ClusterImage image, Command.AddUser command) {
@@ -140,6 +170,11 @@ public final class DirectoryDecisions {
     public static Decision setEnabled(ClusterImage image, Command.SetEnabled command) {
         if (command.acceptMail() && image.featureLevel() < ClusterImage.NEIGHBOURS_LEVEL) {
             return Decision.refused("--accept-mail works after 'posthouse upgrade --finish'");
+        }
+        Optional<Tenant> suspended = Tenants.of(image.directory(), canonical(command.address()))
+                .filter(tenant -> tenant.suspended().isPresent());
+        if (suspended.isPresent()) {
+            return Decision.refused("tenant " + suspended.get().name() + " is suspended; resume it first");
         }
         DirectoryImage.User known = image.directory().users().get(canonical(command.address()));
         if (command.enabled() && known != null && known.team()) {

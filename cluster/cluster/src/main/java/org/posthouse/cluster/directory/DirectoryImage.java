@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.posthouse.cluster.Certificates;
 import org.posthouse.cluster.ClusterImage;
@@ -28,6 +29,7 @@ import org.posthouse.cluster.change.Event;
 /// @param providers LDAP and OpenID
 /// @param delegations by the address of the user, team mailbox or list
 /// @param ldapGroups those that delegations name, by DN
+/// @param tenants by name
 public record DirectoryImage(
         SortedMap<String, Domain> domains,
         SortedMap<String, User> users,
@@ -41,7 +43,8 @@ public record DirectoryImage(
         Providers providers,
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, Delegation> delegations,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, LdapGroup> ldapGroups) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, LdapGroup> ldapGroups,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, Tenant> tenants) {
     /// The feature level from which on each new user's mail has a name of its own, and removed ones are remembered.
     public static final int OWN_NAMES_LEVEL = 9;
 
@@ -62,6 +65,7 @@ public record DirectoryImage(
         forwards = forwards == null ? Collections.emptySortedMap() : forwards;
         lists = lists == null ? Collections.emptySortedMap() : lists;
         hourlyLimits = hourlyLimits == null ? Collections.emptySortedMap() : hourlyLimits;
+        tenants = tenants == null ? Collections.emptySortedMap() : tenants;
         providers = providers == null ? Providers.NONE : providers;
         delegations = delegations == null ? Collections.emptySortedMap() : delegations;
         ldapGroups = ldapGroups == null ? Collections.emptySortedMap() : ldapGroups;
@@ -70,7 +74,7 @@ public record DirectoryImage(
     /// With nothing but domains, users and aliases.
     public DirectoryImage(
             SortedMap<String, Domain> domains, SortedMap<String, User> users, SortedMap<String, Alias> aliases) {
-        this(domains, users, aliases, null, null, null, null, null, null, null);
+        this(domains, users, aliases, null, null, null, null, null, null, null, null);
     }
 
     /// A domain for which mail is received here.
@@ -78,21 +82,45 @@ public record DirectoryImage(
     /// @param postmaster who gets mail for `postmaster@` and `abuse@` where neither is an address of its own; `""`
     ///     for the first user
     /// @param aliasOf the domain whose addresses also exist in this one; `""` for none
+    /// @param tenant see [Tenants]
+    /// @param directorySearch `off` or `domain`, in place of the tenant's or the cluster's; `""` for theirs
     public record Domain(
             String name,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) String postmaster,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) String aliasOf) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String aliasOf,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String tenant,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String directorySearch) {
+        public static final String TENANT = "tenant";
+        public static final String DIRECTORY_SEARCH = "directory-search";
         public static final String ALIAS_OF = "alias-of";
         public static final String POSTMASTER = "postmaster";
 
         public Domain {
             postmaster = postmaster == null ? "" : postmaster;
             aliasOf = aliasOf == null ? "" : aliasOf;
+            tenant = tenant == null ? "" : tenant;
+            directorySearch = directorySearch == null ? "" : directorySearch;
         }
 
         /// With the first user for a postmaster.
         public Domain(String name) {
-            this(name, "", "");
+            this(name, "", "", "", "");
+        }
+
+        public Domain withPostmaster(String now) {
+            return new Domain(name, now, aliasOf, tenant, directorySearch);
+        }
+
+        public Domain withAliasOf(String now) {
+            return new Domain(name, postmaster, now, tenant, directorySearch);
+        }
+
+        public Domain withTenant(String now) {
+            return new Domain(name, postmaster, aliasOf, now, directorySearch);
+        }
+
+        Domain withDirectorySearch(String now) {
+            return new Domain(name, postmaster, aliasOf, tenant, now);
         }
     }
 
@@ -381,18 +409,33 @@ public record DirectoryImage(
     }
 
     /// Who gets mail for a domain's `postmaster@` and `abuse@` (RFC 2142, RFC 5321 section 4.5.1); empty as long
-    /// as there are no users. Whoever was set and has gone since counts no more.
+    /// as there are no users. Whoever was set and has gone since counts no more. By default it is the first user of
+    /// the domain, else of its tenant, else of the host.
     public Optional<String> postmaster(String domain) {
         Domain known = domains.get(domain);
         String set = known == null ? "" : known.postmaster();
-        if (has(set)) {
+        if (has(set) && !Tenants.apart(this, set, domain)) {
             return Optional.of(set);
         }
         if (known != null && !known.aliasOf().isEmpty()) {
             return postmaster(known.aliasOf());
         }
+        String ending = "@" + domain;
+        return firstUser(user -> user.address().endsWith(ending))
+                .or(() -> firstUser(user -> !Tenants.apart(this, user.address(), domain)))
+                .or(() -> firstUser(user -> Tenants.of(this, user.address()).isEmpty()));
+    }
+
+    /// The users of a suspended tenant count, though they cannot log in.
+    private Optional<String> firstUser(Predicate<User> among) {
         return users.values().stream()
-                .filter(User::enabled)
+                .filter(among)
+                .filter(user -> user.enabled()
+                        || (user.takesMail()
+                                && !user.team()
+                                && Tenants.of(this, user.address())
+                                        .flatMap(Tenant::suspended)
+                                        .isPresent()))
                 .min(Comparator.comparingLong(User::since).thenComparing(User::address))
                 .map(User::address);
     }
@@ -441,6 +484,12 @@ public record DirectoryImage(
 
     /// To how many outside recipients a user may write in an hour; 0 for any number.
     public int hourlyLimit(String user) {
+        int ofTenant =
+                Tenants.of(this, user).map(tenant -> tenant.limits().hourly()).orElse(0);
+        if (ofTenant > 0) {
+            int own = hourlyLimits.getOrDefault(user, 0);
+            return own == 0 ? ofTenant : Math.min(own, ofTenant);
+        }
         return hourlyLimits.getOrDefault(user, hourlyLimits.getOrDefault(EVERY_USER, HOURLY_LIMIT_DEFAULT));
     }
 
@@ -482,47 +531,122 @@ public record DirectoryImage(
 
     DirectoryImage domains(SortedMap<String, Domain> now) {
         return new DirectoryImage(
-                now, users, aliases, removed, forwards, lists, hourlyLimits, providers, delegations, ldapGroups);
+                now,
+                users,
+                aliases,
+                removed,
+                forwards,
+                lists,
+                hourlyLimits,
+                providers,
+                delegations,
+                ldapGroups,
+                tenants);
     }
 
     public DirectoryImage users(SortedMap<String, User> now) {
         return new DirectoryImage(
-                domains, now, aliases, removed, forwards, lists, hourlyLimits, providers, delegations, ldapGroups);
+                domains,
+                now,
+                aliases,
+                removed,
+                forwards,
+                lists,
+                hourlyLimits,
+                providers,
+                delegations,
+                ldapGroups,
+                tenants);
     }
 
     public DirectoryImage aliases(SortedMap<String, Alias> now) {
         return new DirectoryImage(
-                domains, users, now, removed, forwards, lists, hourlyLimits, providers, delegations, ldapGroups);
+                domains,
+                users,
+                now,
+                removed,
+                forwards,
+                lists,
+                hourlyLimits,
+                providers,
+                delegations,
+                ldapGroups,
+                tenants);
     }
 
     public DirectoryImage removed(SortedMap<String, Removed> now) {
         return new DirectoryImage(
-                domains, users, aliases, now, forwards, lists, hourlyLimits, providers, delegations, ldapGroups);
+                domains,
+                users,
+                aliases,
+                now,
+                forwards,
+                lists,
+                hourlyLimits,
+                providers,
+                delegations,
+                ldapGroups,
+                tenants);
     }
 
     public DirectoryImage forwards(SortedMap<String, Forward> now) {
         return new DirectoryImage(
-                domains, users, aliases, removed, now, lists, hourlyLimits, providers, delegations, ldapGroups);
+                domains,
+                users,
+                aliases,
+                removed,
+                now,
+                lists,
+                hourlyLimits,
+                providers,
+                delegations,
+                ldapGroups,
+                tenants);
     }
 
     public DirectoryImage lists(SortedMap<String, MailingList> now) {
         return new DirectoryImage(
-                domains, users, aliases, removed, forwards, now, hourlyLimits, providers, delegations, ldapGroups);
+                domains,
+                users,
+                aliases,
+                removed,
+                forwards,
+                now,
+                hourlyLimits,
+                providers,
+                delegations,
+                ldapGroups,
+                tenants);
     }
 
     public DirectoryImage hourlyLimits(SortedMap<String, Integer> now) {
         return new DirectoryImage(
-                domains, users, aliases, removed, forwards, lists, now, providers, delegations, ldapGroups);
+                domains, users, aliases, removed, forwards, lists, now, providers, delegations, ldapGroups, tenants);
     }
 
     public DirectoryImage providers(Providers now) {
         return new DirectoryImage(
-                domains, users, aliases, removed, forwards, lists, hourlyLimits, now, delegations, ldapGroups);
+                domains, users, aliases, removed, forwards, lists, hourlyLimits, now, delegations, ldapGroups, tenants);
     }
 
     public DirectoryImage delegations(SortedMap<String, Delegation> now, SortedMap<String, LdapGroup> groups) {
         return new DirectoryImage(
-                domains, users, aliases, removed, forwards, lists, hourlyLimits, providers, now, groups);
+                domains, users, aliases, removed, forwards, lists, hourlyLimits, providers, now, groups, tenants);
+    }
+
+    public DirectoryImage tenants(SortedMap<String, Tenant> now) {
+        return new DirectoryImage(
+                domains,
+                users,
+                aliases,
+                removed,
+                forwards,
+                lists,
+                hourlyLimits,
+                providers,
+                delegations,
+                ldapGroups,
+                now);
     }
 
     /// Whoever gets the address next has nothing of the one before.

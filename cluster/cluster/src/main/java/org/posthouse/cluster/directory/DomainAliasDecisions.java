@@ -17,7 +17,12 @@ public final class DomainAliasDecisions {
     public static Decision add(ClusterImage image, AddressingCommand.AddDomainAlias command) {
         Decision plain = DirectoryDecisions.addDomain(image, new Command.AddDomain(command.name()));
         return plain.reply().accepted()
-                ? set(image, new Domain(DirectoryDecisions.canonical(command.name())), command.of())
+                ? set(
+                        image,
+                        new Domain(DirectoryDecisions.canonical(command.name()))
+                                .withTenant(
+                                        Tenants.nameOf(image.directory(), DirectoryDecisions.canonical(command.of()))),
+                        command.of())
                 : plain;
     }
 
@@ -27,26 +32,28 @@ public final class DomainAliasDecisions {
             return Decision.refused("domain aliases work after 'posthouse upgrade --finish'");
         }
         String name = domain.name();
-        Domain changed = new Domain(name, domain.postmaster(), DirectoryDecisions.canonical(of));
+        Domain changed = domain.withAliasOf(DirectoryDecisions.canonical(of));
         Event event = image.directory().domains().containsKey(name)
                 ? new Event.DomainSet(changed)
                 : new Event.DomainAdded(changed);
         if (of.isEmpty()) {
             return Decision.decided(event, name + " is not a domain alias any more");
         }
-        return objection(image.directory(), name, changed.aliasOf())
+        return objection(image.directory(), changed)
                 .map(Decision::refused)
                 .orElseGet(() -> Decision.decided(
                         event, "every address of " + changed.aliasOf() + " now also works in " + name));
     }
 
-    private static Optional<String> objection(DirectoryImage directory, String name, String of) {
+    private static Optional<String> objection(DirectoryImage directory, Domain alias) {
+        String name = alias.name();
+        String of = alias.aliasOf();
         Domain target = directory.domains().get(of);
         if (name.equals(of)) {
             return Optional.of("a domain cannot be its own alias");
         }
-        if (target == null) {
-            return Optional.of("no domain " + of);
+        if (target == null || !target.tenant().equals(alias.tenant())) {
+            return Optional.of("no domain " + of + (directory.tenants().isEmpty() ? "" : " of the same tenant"));
         }
         if (!target.aliasOf().isEmpty()) {
             return Optional.of(of + " is itself an alias; use " + target.aliasOf());

@@ -9,8 +9,8 @@ import org.posthouse.cluster.ClusterImage;
 public final class DomainView {
     private DomainView() {}
 
-    /// With only those domains and addresses in its directory that are seen.
-    public static ClusterImage of(ClusterImage image, Predicate<String> seen) {
+    /// With only those domains, addresses and tenants in its directory that are seen.
+    public static ClusterImage of(ClusterImage image, Predicate<String> seen, Predicate<String> tenantSeen) {
         DirectoryImage all = image.directory();
         SortedMap<String, DirectoryImage.Removed> removed = new TreeMap<>(all.removed());
         removed.values().removeIf(each -> !seen.test(each.user().address()));
@@ -24,7 +24,8 @@ public final class DomainView {
                 only(all.hourlyLimits(), seen.or(DirectoryImage.EVERY_USER::equals)),
                 all.providers(),
                 only(all.delegations(), seen),
-                all.ldapGroups()));
+                all.ldapGroups(),
+                only(all.tenants(), tenantSeen)));
     }
 
     private static <T> SortedMap<String, T> only(SortedMap<String, T> all, Predicate<String> seen) {

@@ -58,6 +58,8 @@ public final class LdapMerge {
             objection = "an alias or a list has the address";
         } else if (byId.size() >= USERS_MAX) {
             objection = "at most " + USERS_MAX + " users come from LDAP";
+        } else if (newUsers.overLimit(entry.address(), 0).isPresent()) {
+            objection = newUsers.overLimit(entry.address(), 0).orElseThrow();
         } else if (server.isEmpty()
                 ? image.virtualServers().isEmpty()
                 : !image.virtualServers().containsKey(server)) {
@@ -117,6 +119,10 @@ public final class LdapMerge {
     }
 
     private boolean claim(String address, User user) {
+        if (Tenants.apart(image.directory(), address, user.address())) {
+            notes.add(user.address() + " does not get " + address + ": it is another tenant's");
+            return false;
+        }
         boolean free = free(address, user.address());
         if (!free) {
             notes.add(user.address() + " does not get " + address + ": somebody else has it");

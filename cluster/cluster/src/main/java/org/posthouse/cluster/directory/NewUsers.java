@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.posthouse.cluster.ClusterImage;
@@ -15,11 +16,13 @@ import org.posthouse.cluster.change.Command;
 final class NewUsers {
     private final ClusterImage image;
     private final Map<String, Integer> users = new TreeMap<>(); // how many each virtual server has
+    private final Map<String, TenantUse> tenants;
     private final Set<String> addresses = new HashSet<>();
     private final List<DirectoryImage.User> added = new ArrayList<>();
 
     NewUsers(ClusterImage image) {
         this.image = image;
+        tenants = TenantUse.of(image.directory());
         image.virtualServers().keySet().forEach(server -> users.put(server, 0));
         image.directory().users().values().forEach(user -> users.merge(user.virtualServer(), 1, Integer::sum));
     }
@@ -50,12 +53,35 @@ final class NewUsers {
         if (isClosed(server)) {
             return server + " takes no new users; 'posthouse group prop " + server + " new-users=yes' changes that";
         }
+        Optional<String> overLimit = overLimit(address, command.quotaBytes());
+        if (overLimit.isPresent()) {
+            return overLimit.get();
+        }
         added.add(place(address, command.passwordHash(), server, command.quotaBytes()));
         return "";
     }
 
+    /// Says why an address's tenant has no room for one more user.
+    Optional<String> overLimit(String address, long quotaBytes) {
+        return Tenants.of(image.directory(), address).flatMap(tenant -> {
+            TenantUse use = tenants.get(tenant.name());
+            return use.objection(tenant, use.withUser(quota(address, quotaBytes), true));
+        });
+    }
+
+    private long quota(String address, long given) {
+        return given > 0
+                ? given
+                : Tenants.of(image.directory(), address)
+                        .map(tenant -> tenant.limits().userQuotaBytes())
+                        .orElse(0L);
+    }
+
     /// Adds a user who has been checked.
-    DirectoryImage.User place(String address, String passwordHash, String server, long quotaBytes) {
+    DirectoryImage.User place(String address, String passwordHash, String server, long givenQuotaBytes) {
+        long quotaBytes = quota(address, givenQuotaBytes);
+        tenants.computeIfPresent(
+                Tenants.nameOf(image.directory(), address), (_, use) -> use.withUser(quotaBytes, true));
         users.merge(server, 1, Integer::sum);
         // Versions never repeat and no domain contains a #, so nobody ever had this name.
         String storeName =

@@ -1,5 +1,6 @@
 package org.posthouse.cluster.directory;
 
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 
@@ -7,8 +8,8 @@ import java.util.Optional;
 public interface Photos {
     Photos NONE = new Photos() {
         @Override
-        public Map<String, Photo> byLdapId() {
-            return Map.of();
+        public Map<String, Photo> byUser() {
+            return Collections.emptySortedMap();
         }
 
         @Override
@@ -21,8 +22,8 @@ public interface Photos {
     /// @param format `JPEG`, `PNG` or `GIF`
     record Photo(String digest, String format, int bytes) {}
 
-    /// Returns the same map until a photo changes.
-    Map<String, Photo> byLdapId();
+    /// Returns them by their users' stored names, in the same map until one changes.
+    Map<String, Photo> byUser();
 
     /// Returns nothing if the photo was replaced meanwhile.
     Optional<byte[]> read(Photo photo);

@@ -13,7 +13,6 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.posthouse.cluster.SortedMaps;
 import org.posthouse.cluster.directory.DirectoryImage.Alias;
-import org.posthouse.cluster.directory.DirectoryImage.Domain;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 
 /// Makes the directory follow users whose addresses change. Mail, rights and records need nothing, as they are keyed
@@ -100,10 +99,7 @@ public record Renames(Map<String, String> addresses) {
                                 one.posting(),
                                 now(one.senders()),
                                 now(one.members()))))
-                .domains(map(
-                        image.domains(),
-                        key -> key,
-                        one -> new Domain(one.name(), now(one.postmaster()), one.aliasOf())))
+                .domains(map(image.domains(), key -> key, one -> one.withPostmaster(now(one.postmaster()))))
                 .hourlyLimits(map(image.hourlyLimits(), this::now, limit -> limit))
                 .delegations(map(image.delegations(), this::now, one -> one.renamed(this::now)), image.ldapGroups());
     }

@@ -54,7 +54,7 @@ public final class UserMentions {
     public static List<Event> removed(ClusterImage image, String address) {
         Stream<Event> postmasters = image.directory().domains().values().stream()
                 .filter(domain -> domain.postmaster().equals(address))
-                .map(domain -> new Event.DomainSet(new DirectoryImage.Domain(domain.name(), "", domain.aliasOf())));
+                .map(domain -> new Event.DomainSet(domain.withPostmaster("")));
         return Stream.concat(renamed(image, Collections.singletonMap(address, "")).stream(), postmasters)
                 .toList();
     }

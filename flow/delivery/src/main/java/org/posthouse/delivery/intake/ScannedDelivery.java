@@ -123,7 +123,7 @@ final class ScannedDelivery implements Delivery.Route {
                     : deliver(head, likeness, message());
         }
         Origin origin = ScanOrigin.of(head, message());
-        Verdict verdict = trusted ? Verdict.UNSCANNED : scanner.scan(message(), origin);
+        Verdict verdict = trusted ? Verdict.UNSCANNED : scanner.scan(message(), forEngines(origin, head));
         if (!store.enter().equals(epoch)) {
             return new Outcome.Retry("the owner changed during the scan");
         }
@@ -144,6 +144,15 @@ final class ScannedDelivery implements Delivery.Route {
         ScanDecisions.Decided decision = new ScanDecisions.Decided(treatments, verdict.edits());
         ScanDecisions.keep(store, head, decision);
         return carryOut(head, likeness, editor, decision);
+    }
+
+    /// Engines trust a login, which vouches for nothing in another tenant.
+    private Origin forEngines(Origin origin, DeliveryHead head) {
+        boolean crosses = !origin.user().isEmpty()
+                && head.everybody().stream()
+                        .anyMatch(
+                                each -> scanner.policies().direction(origin.user(), each) == Incident.Source.INCOMING);
+        return crosses ? new Origin(origin.sender(), origin.recipients(), "", "", "", "", origin.queueId()) : origin;
     }
 
     /// Runs the steps that follow filing, for a message that an earlier attempt has filed.

@@ -117,6 +117,9 @@ public record RuleFolders(MailStore store, String user, MailStore view) {
     }
 
     Rights rights(Mailbox mailbox) {
+        if (view.isWalledOff(mailbox, user)) {
+            return Rights.NONE;
+        }
         return mailbox.isPublic()
                 ? new PublicFolders(view).rights(mailbox, user)
                 : mailbox.acl().of(user, mailbox.user());

@@ -15,6 +15,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.MailSettings;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.directory.Tenants;
 import org.posthouse.cluster.flow.ScanRule;
 import org.posthouse.delivery.Incident;
 import org.posthouse.delivery.journal.JournalRules;
@@ -44,7 +45,12 @@ public record ScanPolicies(ClusterImage image) {
             return Incident.Source.INCOMING;
         }
         boolean ours = Redirect.is(recipient) || image.directory().domains().containsKey(Addresses.domain(recipient));
-        return ours ? Incident.Source.INTERNAL : Incident.Source.OUTGOING;
+        if (!ours) {
+            return Incident.Source.OUTGOING;
+        }
+        return Tenants.apart(image.directory(), account, recipient)
+                ? Incident.Source.INCOMING
+                : Incident.Source.INTERNAL;
     }
 
     /// The rules that apply to each recipient.

@@ -25,10 +25,14 @@ public final class SenderCheck {
         this.sender = new MessageSender(head.sender(), head.attributes());
     }
 
-    /// Our own users are not blocked. The virtual server that accepts a message blocks it for all others too.
+    /// The users of a recipient's own tenant are not blocked. The virtual server that accepts a message blocks it for
+    /// all others too.
     private Optional<MessageSender.Match> byAdministrators(String recipient) {
-        boolean blockable =
-                !head.attributes().has(Attributes.ACCOUNT) && !head.attributes().has(DeliveryHead.ACCEPTED);
+        boolean blockable = head.attributes()
+                        .get(Attributes.ACCOUNT)
+                        .map(account -> store.apart(account, recipient))
+                        .orElse(true)
+                && !head.attributes().has(DeliveryHead.ACCEPTED);
         return byDomain.computeIfAbsent(Addresses.domain(recipient), domain -> table.match(sender, domain))
                 .filter(match -> blockable || !match.blocks());
     }

@@ -62,10 +62,13 @@ public final class AuditOperations {
             if (csv) {
                 return AuditEntry.csv(entries);
             }
-            Stream<String> lines =
-                    entries.stream().flatMap(AuditOperations::lines).map(LogText::escaped);
-            return entries.isEmpty() ? "No entries." : lines.collect(Collectors.joining("\n"));
+            return AuditOperations.text(entries);
         }
+    }
+
+    public static String text(List<AuditEntry> entries) {
+        Stream<String> lines = entries.stream().flatMap(AuditOperations::lines).map(LogText::escaped);
+        return entries.isEmpty() ? "No entries." : lines.collect(Collectors.joining("\n"));
     }
 
     private static Stream<String> lines(AuditEntry entry) {

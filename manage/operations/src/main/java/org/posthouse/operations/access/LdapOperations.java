@@ -68,18 +68,18 @@ public final class LdapOperations {
             needs = MANAGE_CLUSTER,
             is = {CHANGE, TASK, PROMPT},
             help = "Configure the directory and sync. A node tests the settings first.")
-    record Configure(LdapOptions options, SyncOptions how) implements Syncing {
+    record Configure(LdapOptions options, SyncOptions how, ScopeOption scope) implements Syncing {
         @Override
         public Synced run(Invocation call) throws IOException {
             try {
                 ClusterControl control = call.control();
-                Optional<LdapSource> source = Optional.of(options.source(control));
-                LdapSync.Report preview = ask(control, source, how);
+                Optional<LdapSource> source = Optional.of(options.source(control, scope.image(call)));
+                LdapSync.Report preview = ask(control, source, how, scope);
                 if (how.dryRun || !preview.held().isEmpty()) {
                     return new Synced(preview, false);
                 }
-                var _ = control.submit(new ProviderCommand.SetLdap(source));
-                return new Synced(ask(control, Optional.empty(), how), true);
+                var _ = control.submit(new ProviderCommand.SetLdap(source).in(scope.name()));
+                return new Synced(ask(control, Optional.empty(), how, scope), true);
             } catch (IllegalArgumentException e) {
                 throw new UsageException(e.getMessage());
             }
@@ -91,16 +91,18 @@ public final class LdapOperations {
             needs = MANAGE_CLUSTER,
             is = {CHANGE, TASK},
             help = "Sync now, and show which entries are skipped. Exit status 3 if changes are held back.")
-    record Sync(SyncOptions how) implements Syncing {
+    record Sync(SyncOptions how, ScopeOption scope) implements Syncing {
         @Override
         public Synced run(Invocation call) throws IOException {
-            return new Synced(ask(call.control(), Optional.empty(), how), !how.dryRun);
+            var _ = scope.image(call); // throws if there is no such tenant
+            return new Synced(ask(call.control(), Optional.empty(), how, scope), !how.dryRun);
         }
     }
 
-    private static LdapSync.Report ask(ClusterControl control, Optional<LdapSource> tried, SyncOptions how)
-            throws IOException {
-        return ProviderClient.ask(control, new NodeProviders.Question(tried, Optional.empty(), how.flags()))
+    private static LdapSync.Report ask(
+            ClusterControl control, Optional<LdapSource> tried, SyncOptions how, ScopeOption scope) throws IOException {
+        return ProviderClient.ask(
+                        control, new NodeProviders.Question(tried, Optional.empty(), how.flags(), scope.name()))
                 .report()
                 .orElseThrow();
     }
@@ -159,10 +161,10 @@ public final class LdapOperations {
             name = "ldap show",
             needs = VIEW_CLUSTER,
             help = "Show the settings, and how many users could log in without the directory.")
-    record Show() implements OperationRequest<Shown> {
+    record Show(ScopeOption scope) implements OperationRequest<Shown> {
         @Override
         public Shown run(Invocation call) throws IOException {
-            DirectoryImage directory = call.image().directory();
+            DirectoryImage directory = scope.image(call).directory();
             if (directory.providers().ldap().isEmpty()) {
                 return new Unset();
             }
@@ -220,15 +222,17 @@ public final class LdapOperations {
             help = "Stop using the directory. Its users keep their mail and aliases, and need new passwords.")
     record Remove(
             @Arg(value = "--force", help = "Remove it even if it has users.")
-            boolean force) implements OperationRequest<Done> {
+            boolean force,
+
+            ScopeOption scope) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
-            return call.submitFor(image -> {
-                int users = image.directory().ldapUsers().size();
+            int users = scope.image(call).directory().ldapUsers().size();
+            return call.submitFor(_ -> {
                 if (users > 0 && !force) {
                     throw new IllegalArgumentException(users + " users would have no password; --force goes on");
                 }
-                return new ProviderCommand.SetLdap(Optional.empty());
+                return new ProviderCommand.SetLdap(Optional.empty()).in(scope.name());
             });
         }
     }

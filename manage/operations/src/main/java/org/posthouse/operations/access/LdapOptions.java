@@ -108,8 +108,7 @@ record LdapOptions(
     /// The image's settings with these changes.
     ///
     /// @throws IllegalArgumentException if something is typed wrong, before a password is asked for
-    LdapSource source(ClusterControl control) throws IOException {
-        ClusterImage image = control.image();
+    LdapSource source(ClusterControl control, ClusterImage image) throws IOException {
         Optional<LdapSource> set = image.directory().providers().ldap();
         if (set.isEmpty() && (servers.isEmpty() || base.isEmpty())) {
             throw new IllegalArgumentException("--server and --base are required");

@@ -104,7 +104,7 @@ public final class OidcOperations {
             needs = MANAGE_CLUSTER,
             is = {CHANGE, PROMPT},
             help = "Configure the provider and load its keys.")
-    record Configure(Wanted wanted) implements OperationRequest<Done> {
+    record Configure(Wanted wanted, ScopeOption scope) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
             if (!wanted.unverified.orElse("refuse").matches("(?i)refuse|accept")) {
@@ -112,7 +112,7 @@ public final class OidcOperations {
             }
             ClusterControl control = call.control();
             OidcProvider provider =
-                    wanted.over(call.image().directory().providers().oidc().orElse(DEFAULTS));
+                    wanted.over(scope.image(call).directory().providers().oidc().orElse(DEFAULTS));
             if (!Stream.of(provider.issuer(), provider.audience(), provider.userClaim())
                     .allMatch(text -> text.matches("\\P{Cc}{1,500}"))) {
                 throw new UsageException(
@@ -126,25 +126,25 @@ public final class OidcOperations {
             if (provider.acceptUnverified()) {
                 Failures.requireLevel(call.image(), ClusterImage.NEIGHBOURS_LEVEL, "--unverified-addresses");
             }
-            Optional<UpdateRegistry> client = client(control, provider, wanted);
+            Optional<UpdateRegistry> client = client(control, scope.name(), provider, wanted);
             if (!provider.keysFrom().equals(OidcProvider.FILE)) {
                 var question = new NodeProviders.Question(Optional.empty(), Optional.of(provider), Set.of());
                 provider =
                         provider.withKeys(ProviderClient.ask(control, question).keys());
             }
-            return apply(control, Optional.of(provider), client);
+            return apply(control, scope, Optional.of(provider), client);
         }
     }
 
     /// The change of webmail's client, if one is wanted.
-    private static Optional<UpdateRegistry> client(ClusterControl control, OidcProvider provider, Wanted wanted)
-            throws IOException {
+    private static Optional<UpdateRegistry> client(
+            ClusterControl control, String scope, OidcProvider provider, Wanted wanted) throws IOException {
         Optional<String> id = wanted.clientId.filter(given -> !given.equals("none"));
         if (id.isEmpty()) {
             if (wanted.clientSecret) {
                 throw new UsageException("--client-secret goes with --client-id");
             }
-            return wanted.clientId.isPresent() ? OpenIdClient.remove(control.image()) : Optional.empty();
+            return wanted.clientId.isPresent() ? OpenIdClient.remove(control.image(), scope) : Optional.empty();
         }
         if (!id.get().matches("[ -~]{1,500}") || !provider.discovery().startsWith("https://")) {
             throw new UsageException(
@@ -156,12 +156,14 @@ public final class OidcOperations {
             throw Failures.invalid("--client-secret needs the secret: type it, or give it on standard input");
         }
         String sealed = secret.isEmpty() ? "" : control.seal(Keyring.Purpose.OIDC, secret);
-        return Optional.of(new OpenIdClient(provider, id.get(), sealed).set());
+        return Optional.of(new OpenIdClient(scope, provider, id.get(), sealed).set());
     }
 
-    private static Done apply(ClusterControl control, Optional<OidcProvider> provider, Optional<UpdateRegistry> client)
+    private static Done apply(
+            ClusterControl control, ScopeOption scope, Optional<OidcProvider> provider, Optional<UpdateRegistry> client)
             throws IOException {
-        String said = control.submit(new ProviderCommand.SetOidc(provider)).message();
+        String said = control.submit(new ProviderCommand.SetOidc(provider).in(scope.name()))
+                .message();
         return new Done(
                 client.isEmpty()
                         ? said
@@ -183,10 +185,10 @@ public final class OidcOperations {
             implements Shown {}
 
     @Op(name = "oidc show", needs = VIEW_CLUSTER, help = "Show the provider and the ids of its keys.")
-    record Show() implements OperationRequest<Shown> {
+    record Show(ScopeOption scope) implements OperationRequest<Shown> {
         @Override
         public Shown run(Invocation call) throws IOException {
-            ClusterImage image = call.image();
+            ClusterImage image = scope.image(call);
             return image.directory()
                     .providers()
                     .oidc()
@@ -197,7 +199,7 @@ public final class OidcOperations {
                             provider.acceptUnverified() ? "accept" : "refuse",
                             provider.keysFrom(),
                             provider.keys().stream().map(OidcProvider.Key::id).toList(),
-                            OpenIdClient.of(image).map(OpenIdClient::id)))
+                            OpenIdClient.of(image, scope.name()).map(OpenIdClient::id)))
                     .orElseGet(Unset::new);
         }
 
@@ -208,10 +210,10 @@ public final class OidcOperations {
     }
 
     @Op(name = "oidc remove", needs = MANAGE_CLUSTER, is = CHANGE, help = "Stop accepting the provider's tokens.")
-    record Remove() implements OperationRequest<Done> {
+    record Remove(ScopeOption scope) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
-            return apply(call.control(), Optional.empty(), OpenIdClient.remove(call.image()));
+            return apply(call.control(), scope, Optional.empty(), OpenIdClient.remove(call.image(), scope.name()));
         }
     }
 }

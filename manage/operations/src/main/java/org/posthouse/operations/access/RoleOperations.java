@@ -6,6 +6,8 @@ import static org.posthouse.operations.Op.Trait.CHANGE;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.posthouse.admin.BearerTokens;
 import org.posthouse.admin.Grant;
 import org.posthouse.admin.GuardedCall;
@@ -28,9 +30,16 @@ public final class RoleOperations {
     /// To which a role or token is limited.
     public record Domains(
             @Arg(value = "--domain DOMAIN", help = "Limit domain, help-desk or compliance to these domains.")
-            List<String> typed) {
+            List<String> typed,
+
+            @Arg(value = "--tenant NAME", help = "The tenant of the role tenant.")
+            Optional<String> tenant) {
         Grant grant(ClusterImage image, String role) {
-            return Grant.parse(image, role, typed);
+            if (tenant.isPresent() && Role.parse(role) != Role.TENANT) {
+                throw new IllegalArgumentException("--tenant goes with the role tenant");
+            }
+            return Grant.parse(
+                    image, role, Stream.concat(typed.stream(), tenant.stream()).toList());
         }
     }
 
@@ -39,7 +48,7 @@ public final class RoleOperations {
             Domains domains,
             @Arg("USER") String typed,
 
-            @Arg(value = "ROLE", help = "cluster, domain, help-desk, compliance or read-only.")
+            @Arg(value = "ROLE", help = "cluster, tenant, domain, help-desk, compliance or read-only.")
             String role)
             implements OperationRequest<Done> {
         @Override

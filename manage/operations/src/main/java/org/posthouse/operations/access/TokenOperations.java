@@ -27,7 +27,9 @@ public final class TokenOperations {
             RoleOperations.Domains domains,
             @Arg("NAME") String name,
 
-            @Arg(value = "--scope SCOPE", help = "metrics, read-only, help-desk, compliance, domain or cluster.")
+            @Arg(
+                    value = "--scope SCOPE",
+                    help = "metrics, read-only, help-desk, compliance, domain, tenant or cluster.")
             String scope,
 
             @Arg(value = "--days N", byDefault = "90", help = "How long it lasts (default: ${DEFAULT-VALUE}).")

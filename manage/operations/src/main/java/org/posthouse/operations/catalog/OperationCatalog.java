@@ -53,6 +53,7 @@ import org.posthouse.operations.people.MailingListOperations;
 import org.posthouse.operations.people.RoomOperations;
 import org.posthouse.operations.people.SendAsOperations;
 import org.posthouse.operations.people.TeamMailboxOperations;
+import org.posthouse.operations.people.TenantOperations;
 import org.posthouse.operations.people.UserDetailOperations;
 import org.posthouse.operations.people.UserFileOperations;
 import org.posthouse.operations.people.UserMoveOperations;
@@ -103,6 +104,7 @@ public final class OperationCatalog {
             SendAsOperations.class,
             RoomOperations.class,
             TeamMailboxOperations.class,
+            TenantOperations.class,
             UserOperations.class,
             UserDetailOperations.class,
             UserFileOperations.class,

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -31,6 +32,8 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.GroupState;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Reply;
+import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.directory.Delegates;
 import org.posthouse.feature.secrets.Keyring;
 import org.posthouse.feature.secrets.Secrets;
 import org.posthouse.http.ProblemType;
@@ -400,6 +403,12 @@ public final class ClusterControl implements AutoCloseable {
                     .authorization()
                     .requireAccount(inside.orElseThrow().image(), address);
         }
+    }
+
+    /// Returns the users behind some grantees, also those outside the caller's domains: whoever manages a mailbox must
+    /// see who has access to it.
+    public SortedSet<String> usersBehind(DirectoryImage seen, List<String> grantees) {
+        return Delegates.users(inside.map(node -> node.image().directory()).orElse(seen), grantees);
     }
 
     /// The newest image.

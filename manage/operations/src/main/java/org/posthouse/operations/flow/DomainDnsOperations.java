@@ -16,6 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import org.posthouse.admin.Authorization;
+import org.posthouse.admin.Permission;
 import org.posthouse.dns.MailDns;
 import org.posthouse.http.ProblemType;
 import org.posthouse.mailauth.DkimKey;
@@ -26,6 +28,7 @@ import org.posthouse.operations.Op;
 import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.ClusterControl;
+import org.posthouse.operations.client.DomainScope;
 import org.posthouse.operations.client.DomainSigning;
 import org.posthouse.operations.client.Failures;
 import org.posthouse.services.checks.DnsFinding;
@@ -63,7 +66,7 @@ public final class DomainDnsOperations {
 
     @Op(
             name = "domain dns",
-            needs = MANAGE_CLUSTER,
+            needs = Permission.MANAGE_TENANT,
             is = {CHANGE, REPORT},
             help = "Print a domain's DNS records in zone file format. Creates its first DKIM keys if needed.",
             footer = {
@@ -95,6 +98,9 @@ public final class DomainDnsOperations {
         public DnsResult run(Invocation call) throws IOException {
 
             ClusterControl control = call.control();
+            if (nameServers.given().isPresent() && DomainScope.of(control).isPresent()) {
+                throw Authorization.wholeClusterRequired();
+            }
             DomainSigning signing = DomainSigning.of(control, domain).withFirstKeys();
             MailSite site = MailSite.of(
                     signing.image(), control.newest(), signing.domain(), host.map(HostNames::ascii), chains(call));

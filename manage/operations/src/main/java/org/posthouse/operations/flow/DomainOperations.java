@@ -1,6 +1,6 @@
 package org.posthouse.operations.flow;
 
-import static org.posthouse.admin.Permission.MANAGE_CLUSTER;
+import static org.posthouse.admin.Permission.MANAGE_TENANT;
 import static org.posthouse.admin.Permission.VIEW_PEOPLE;
 import static org.posthouse.operations.Op.Trait.CHANGE;
 
@@ -9,12 +9,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.posthouse.admin.Caller;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.AddressingCommand;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Command.AddDomain;
 import org.posthouse.cluster.change.Command.RemoveDomain;
 import org.posthouse.cluster.change.Command.SetDomainProperty;
+import org.posthouse.cluster.change.TenantCommand;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.Alias;
 import org.posthouse.cluster.directory.DirectoryImage.Domain;
@@ -37,7 +39,7 @@ public final class DomainOperations {
 
     @Op(
             name = "domain add",
-            needs = MANAGE_CLUSTER,
+            needs = MANAGE_TENANT,
             is = CHANGE,
             help = "Add a mail domain. Its postmaster@ and abuse@ work at once; 'list' shows who gets them.")
     public record Add(
@@ -46,11 +48,16 @@ public final class DomainOperations {
 
             @Arg(
                     value = "--postmaster ADDRESS",
-                    help = "Who gets mail for postmaster@ and abuse@ (default: the first user).")
+                    help = "Who gets mail for postmaster@ and abuse@ (default: the domain's first user).")
             Optional<String> postmaster,
 
             @Arg(value = "--alias-of DOMAIN", help = "Mirror a domain: each of its addresses also works in this one.")
-            Optional<String> aliasOf)
+            Optional<String> aliasOf,
+
+            @Arg(
+                    value = "--tenant NAME",
+                    help = "Add it to this tenant. Its own administrators prove the domain by DNS.")
+            Optional<String> tenant)
             implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
@@ -59,6 +66,14 @@ public final class DomainOperations {
             String name = stored(call, domain);
             if (aliasOf.isPresent()) {
                 Failures.requireLevel(call.image(), ClusterImage.RULES_LEVEL, "a domain alias");
+            }
+            Optional<Caller> ofTenant = control.caller().filter(Caller::limited);
+            Optional<String> owner = tenant.filter(given -> !given.isBlank()).or(() -> ofTenant.map(Caller::tenant));
+            if (owner.isPresent()) {
+                if (ofTenant.isPresent()) {
+                    DomainProof.require(call, ofTenant.get().tenant(), name);
+                }
+                return addToTenant(call, owner.get(), name);
             }
             Command add = aliasOf.orElse("").isBlank()
                     ? new AddDomain(name)
@@ -73,14 +88,29 @@ public final class DomainOperations {
             call.tell("What to publish in DNS: posthouse domain dns " + name);
             return new Done(said);
         }
+
+        /// Its DKIM keys are made by `domain dns`, which the tenant needs next.
+        private Done addToTenant(Invocation call, String owner, String name) throws IOException {
+            Done done = call.submit(new TenantCommand.AddTenantDomain(owner, name));
+            if (!aliasOf.orElse("").isBlank()) {
+                Done _ = call.submit(new SetDomainProperty(name, Domain.ALIAS_OF, stored(call, aliasOf.get())));
+            }
+            if (postmaster.isPresent()) {
+                Done _ = call.submit(new SetDomainProperty(
+                        name, Domain.POSTMASTER, Accounts.address(call.control(), postmaster.get())));
+            }
+            call.tell("What to publish in DNS: posthouse domain dns " + name);
+            return done;
+        }
     }
 
     @Op(
             name = "domain prop",
-            needs = MANAGE_CLUSTER,
+            needs = MANAGE_TENANT,
             is = CHANGE,
             help = "Set a property of a domain: postmaster, the address that gets mail for postmaster@ and abuse@"
-                    + " (empty for the first user); or alias-of, the domain that it mirrors (empty for none).")
+                    + " (empty for its first user); alias-of, the domain that it mirrors; tenant, whose it is; or"
+                    + " directory-search, off or domain, for users who are strangers to each other.")
     public record Prop(
             @Arg("DOMAIN") String domain,
             @Arg("PROPERTY=VALUE") Assignment setting) implements OperationRequest<Done> {
@@ -94,7 +124,7 @@ public final class DomainOperations {
         }
     }
 
-    @Op(name = "domain remove", needs = MANAGE_CLUSTER, is = CHANGE, help = "Remove a mail domain.")
+    @Op(name = "domain remove", needs = MANAGE_TENANT, is = CHANGE, help = "Remove a mail domain.")
     public record Remove(@Arg("DOMAIN") String domain) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
@@ -118,7 +148,7 @@ public final class DomainOperations {
                     new TextTable("DOMAIN", "USERS", "ALIASES", "POSTMASTER AND ABUSE", "ALL OTHER ADDRESSES");
             for (Shown each : domains) {
                 table.row(
-                        each.domain(),
+                        each.domain() + (each.tenant().isEmpty() ? "" : " (" + each.tenant() + ")"),
                         each.users(),
                         each.aliases(),
                         each.postmaster().isEmpty() ? "nobody: there is no user yet" : each.postmaster(),
@@ -134,7 +164,8 @@ public final class DomainOperations {
             long aliases,
             String postmaster,
             List<String> catchAll,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) String aliasOf) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String aliasOf,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String tenant) {
         String otherAddresses() {
             String caught = String.join(", ", catchAll);
             if (aliasOf.isEmpty()) {
@@ -152,7 +183,8 @@ public final class DomainOperations {
                     count(directory.aliases().keySet(), ending),
                     directory.postmaster(name).orElse(""),
                     catchAll == null ? List.of() : catchAll.targets(),
-                    directory.domains().get(name).aliasOf());
+                    directory.domains().get(name).aliasOf(),
+                    directory.domains().get(name).tenant());
         }
     }
 

@@ -28,6 +28,7 @@ import org.posthouse.operations.Op;
 import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.Accounts;
+import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.Failures.UnknownNameException;
 import org.posthouse.operations.client.Failures.UsageException;
 import org.posthouse.operations.people.SendAsOperations.SendGrant;
@@ -61,7 +62,7 @@ public final class TeamMailboxOperations {
             List<Grantee> members,
             List<String> users,
             List<SendGrant> delegates) {
-        static TeamMailbox of(DirectoryImage directory, User mailbox) {
+        static TeamMailbox of(ClusterControl control, DirectoryImage directory, User mailbox) {
             Delegation team = directory.delegation(mailbox.address());
             return new TeamMailbox(
                     mailbox.address(),
@@ -73,7 +74,7 @@ public final class TeamMailboxOperations {
                     team.members().stream()
                             .map(member -> Grantee.of(directory, member))
                             .toList(),
-                    List.copyOf(Delegates.users(directory, team.members())),
+                    List.copyOf(control.usersBehind(directory, team.members())),
                     SendGrant.of(directory, mailbox.address()).toList());
         }
     }
@@ -260,7 +261,7 @@ public final class TeamMailboxOperations {
         @Override
         public TeamMailbox run(Invocation call) throws IOException {
             ClusterImage image = call.image().named();
-            return TeamMailbox.of(image.directory(), mailbox(image, address));
+            return TeamMailbox.of(call.control(), image.directory(), mailbox(image, address));
         }
 
         @Override
@@ -287,12 +288,13 @@ public final class TeamMailboxOperations {
         public List<TeamMailbox> run(Invocation call) throws IOException {
             ClusterImage image = call.image().named();
             DirectoryImage directory = image.directory();
+            ClusterControl control = call.control();
             Optional<List<String>> own = member.map(typed ->
                     new Delegates().teams(directory, Accounts.user(image, typed).address()));
             return directory.users().values().stream()
                     .filter(user -> user.team()
                             && own.map(teams -> teams.contains(user.address())).orElse(true))
-                    .map(user -> TeamMailbox.of(directory, user))
+                    .map(user -> TeamMailbox.of(control, directory, user))
                     .toList();
         }
 

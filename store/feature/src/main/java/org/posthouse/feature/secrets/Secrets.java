@@ -12,6 +12,8 @@ import java.util.TreeMap;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Node;
 import org.posthouse.cluster.change.MailFlowCommand;
+import org.posthouse.cluster.directory.ProviderScopes;
+import org.posthouse.cluster.directory.Providers;
 import org.posthouse.cluster.flow.Connector;
 import org.posthouse.cluster.flow.MailFlow;
 import org.posthouse.feature.Feature;
@@ -209,7 +211,9 @@ public final class Secrets implements Feature {
 
     /// Fetches keys before they are needed: this node may be the only one that is left by then.
     void catchUp() {
-        if (!node.image().directory().providers().secrets().allMatch(keyring::opens)
+        if (!ProviderScopes.allProviders(node.image().directory())
+                        .flatMap(Providers::secrets)
+                        .allMatch(keyring::opens)
                 || !node.image().certificates().acme().secrets().allMatch(keyring::opens)
                 || !node.image().registry().secrets().allMatch(keyring::opens)
                 || !node.image().mailFlow().secrets().allMatch(keyring::opens)) {

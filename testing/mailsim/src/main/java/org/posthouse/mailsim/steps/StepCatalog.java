@@ -1,6 +1,7 @@
 package org.posthouse.mailsim.steps;
 
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Every step that a story can have. A new feature adds its list here.
@@ -26,9 +27,23 @@ public final class StepCatalog {
                     SeriesSteps.ALL,
                     BackupSteps.ALL,
                     RecoverySteps.ALL,
-                    FaultSteps.ALL)
+                    FaultSteps.ALL,
+                    TenantSteps.ALL)
             .flatMap(List::stream)
             .toList();
 
+    /// Features that only seeds from [#LATER_SEEDS] on have, so that the first seeds keep finding the planted mistakes.
+    private static final Set<String> LATER_FEATURES = Set.of(TenantSteps.FEATURE);
+
+    private static final long LATER_SEEDS = 1000;
+
     private StepCatalog() {}
+
+    /// Returns the features that a seed chooses from.
+    public static Stream<String> features(long seed) {
+        return ALL.stream()
+                .map(StepKind::feature)
+                .distinct()
+                .filter(feature -> seed >= LATER_SEEDS || !LATER_FEATURES.contains(feature));
+    }
 }

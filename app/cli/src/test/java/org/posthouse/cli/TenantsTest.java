@@ -1,0 +1,262 @@
+package org.posthouse.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.posthouse.admin.BearerTokens;
+import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.directory.Tenants;
+import org.posthouse.testkit.RefusedException;
+import org.posthouse.testkit.Wait;
+
+class TenantsTest extends TenantFixture {
+    private int tenants;
+
+    /// Adds a tenant with the domain of its name and `.example`, and returns the name.
+    private String tenant(String limits) {
+        String name = "t" + ++tenants;
+        type(("tenant add " + name + " " + limits).strip(), "domain add " + name + ".example --tenant " + name);
+        return name;
+    }
+
+    private static String user(String name, String tenant) {
+        return name + "@" + tenant + ".example";
+    }
+
+    private static String add(String address) {
+        return "{'address':'" + address + "','password':'" + PASSWORD + "'";
+    }
+
+    @Test
+    void limitsHoldOnEveryPath() throws IOException {
+        String name = tenant("--users 2 --domains 1 --quota 3GB --user-quota 1GB --hourly 10");
+        try (Web api = web().token("--scope tenant --tenant " + name)) {
+            String one = user("one", name);
+            assertThat(api.post("/api/user/add", add(one) + ",'quota':'4GB'}").body())
+                    .contains("3072 MB are left");
+            assertThat(api.post("/api/user/add", add(one) + ",'virtual-server':'vs1'}")
+                            .status())
+                    .isEqualTo(403);
+            assertThat(api.post("/api/user/add", add(one) + "}").status()).isEqualTo(200);
+            assertThat(api.post("/api/user/quota", "{'address':'" + one + "','size':'none'}")
+                            .body())
+                    .contains("2048 MB are left");
+            assertThat(api.post("/api/user/quota", "{'address':'" + one + "','size':'2GB'}")
+                            .status())
+                    .isEqualTo(200);
+            assertThat(api.post("/api/tenant/limit", "{'name':'" + name + "','users':9}")
+                            .status())
+                    .isEqualTo(403);
+            assertThat(api.post("/api/domain/prop", "{'domain':'" + name + ".example','property-value':'tenant='}")
+                            .status())
+                    .isEqualTo(403);
+            assertThat(run("user limit " + one + " 11").refusal()).contains("the tenant's limit is 10");
+        }
+        Files.writeString(
+                folder.resolve("two.csv"),
+                "address,password\n" + user("two", name) + "," + PASSWORD + "\n" + user("three", name) + "," + PASSWORD
+                        + "\n");
+        Typed csv = run("user import ~/two.csv");
+        assertThat(csv.status()).isNotZero();
+        assertThat(csv.out() + csv.err()).contains("may have 2 users");
+        addUsers(user("two", name), "mover@example.org");
+        type("user quota mover@example.org 1MB");
+        assertThat(run("user rename mover@example.org " + user("mover", name)).refusal())
+                .contains("may have 2 users");
+        assertThat(run("room add " + user("hall", name)).refusal()).contains("may have 2 users");
+        assertThat(run("domain add more.example --tenant " + name).refusal()).contains("limit of domains");
+        assertThat(type("tenant list")).containsPattern(name + " +active +1 of 1 +2 of 2 +3,072.0 MB of 3 GB");
+    }
+
+    @Test
+    void withoutALimitOfItsOwnATenantCannotLiftTheClusters() throws IOException {
+        try (Web api = web().token("--scope tenant --tenant acme")) {
+            for (int limit : List.of(0, DirectoryImage.HOURLY_LIMIT_DEFAULT + 1, DirectoryImage.HOURLY_LIMIT_DEFAULT)) {
+                assertThat(api.post("/api/user/limit", "{'address':'" + BOB + "','number':'" + limit + "'}")
+                                .status())
+                        .isEqualTo(limit == DirectoryImage.HOURLY_LIMIT_DEFAULT ? 200 : 403);
+            }
+        }
+    }
+
+    @Test
+    void anAdministratorProvesADomainByDns() throws IOException {
+        String name = tenant("");
+        try (Web api = web().token("--scope tenant --tenant " + name)) {
+            String refusal =
+                    api.post("/api/domain/add", "{'domain':'proved.example'}").body();
+            Matcher record = Pattern.compile("posthouse-tenant=\\w+").matcher(refusal);
+            assertThat(record.find()).as(refusal).isTrue();
+            assertThat(node.image().directory().domains()).doesNotContainKey("proved.example");
+            names.text("_posthouse.proved.example", record.group());
+
+            assertThat(api.post("/api/domain/add", "{'domain':'proved.example','tenant':'zebra'}")
+                            .status())
+                    .isEqualTo(403);
+            assertThat(api.post("/api/domain/add", "{'domain':'proved.example'}")
+                            .status())
+                    .isEqualTo(200);
+
+            assertThat(api.post("/api/domain/dns", "{'domain':'proved.example'}")
+                            .body())
+                    .contains("_domainkey");
+            assertThat(api.post(
+                                    "/api/domain/prop",
+                                    "{'domain':'proved.example','property-value':'alias-of=zebra.example'}")
+                            .status())
+                    .isGreaterThanOrEqualTo(400);
+            Wait.until("the audit entry", () -> type("tenant audit " + name).contains("domains/proved.example"));
+            assertThat(type("tenant audit " + name)).doesNotContain("zebra", "acme");
+        }
+    }
+
+    @Test
+    void mailToAnotherTenantCountsAndIsCheckedLikeMailFromOutside() throws IOException {
+        String from = user("writer", tenant("--hourly 2"));
+        String other = tenant("");
+        String to = user("reader", other);
+        String list = user("all", other);
+        addUsers(from, to);
+        type("list add " + list + " --owner " + to + " --posting users " + to);
+        assertThat(submit(from, from, list, "internal")).startsWith("550");
+
+        type("sender block " + from + " --domain " + other + ".example");
+        assertThat(submit(from, from, to, "blocked")).startsWith("550");
+        type("sender remove " + from + " --domain " + other + ".example");
+
+        for (int n = 1; n <= 3; n++) {
+            assertThat(submit(from, from, to, "number " + n)).isEqualTo("accepted");
+            int allowed = Math.min(n, 2);
+            Wait.until(allowed + " messages", () -> inbox(to) == allowed);
+        }
+        assertThat(type("queue list --sender " + from)).contains("held");
+    }
+
+    @Test
+    void anAddressOfAnotherTenantGetsMailAndNoRight() throws IOException {
+        String name = tenant("");
+        String other = tenant("");
+        String own = user("own", name);
+        String guest = user("guest", other);
+        addUsers(own, guest);
+        type(
+                "alias add " + user("door", other) + " " + guest,
+                "alias add " + user("info", name) + " " + user("door", other),
+                "list add " + user("all", name) + " --owner " + own + " --posting anyone " + user("door", other),
+                "alias add " + user("direct", name) + " " + guest,
+                "forward set " + own + " " + guest);
+
+        for (String address : List.of(user("info", name), user("all", name), own)) {
+            receive(address, "passed on");
+        }
+
+        Wait.until("three messages", () -> inbox(guest) == 3);
+        assertThat(submit(guest, user("direct", name), guest, "forged")).startsWith("5");
+        assertThatThrownBy(() -> imap(user("direct", name))).isInstanceOf(RefusedException.class);
+        assertThat(run("mailbox add " + user("team", name) + " --member " + guest)
+                        .refusal())
+                .contains("same tenant");
+        type("alias remove " + user("door", other), "user remove " + guest);
+        assertThat(submit(own, own, own, "to nobody")).isEqualTo("accepted");
+        Wait.until("the bounce, as for any outside address", () -> inbox(own) > 0);
+    }
+
+    @Test
+    void eachDomainHasItsOwnPostmaster() throws IOException {
+        type("domain add plain.example");
+        addUsers("first@plain.example", "second@plain.example");
+        String empty = tenant("");
+        DirectoryImage directory = node.image().directory();
+
+        assertThat(directory.postmaster("plain.example")).contains("first@plain.example");
+        assertThat(directory.postmaster(empty + ".example").orElseThrow()).endsWith("@example.org");
+        assertThat(submit("host@example.org", "postmaster@plain.example", ANN, "forged"))
+                .startsWith("5");
+    }
+
+    @Test
+    void aDomainsAdministratorSeesAMemberFromAnotherDomain() throws IOException {
+        type(
+                "list add staff@acme.example --owner " + ANN + " " + BOB,
+                "mailbox add payroll@acme.example --member staff@acme.example");
+        try (Web api = web().token("--scope domain --domain acme.example")) {
+            assertThat(api.send("GET", "/api/mailbox/show?address=payroll@acme.example", "")
+                            .body())
+                    .contains("\"users\":[\"" + BOB);
+        }
+    }
+
+    @Test
+    void suspendExportAndRemove() throws IOException {
+        String name = tenant("");
+        String user = user("leaver", name);
+        String disabled = user("disabled", name);
+        addUsers(user, disabled);
+        type("user disable " + disabled);
+        try (Web api = web().token("--scope tenant --tenant " + name)) {
+            type("tenant suspend " + name);
+            assertThat(api.send("GET", "/api/user/list", "").status()).isEqualTo(403);
+        }
+        assertThatThrownBy(() -> imap(user)).isInstanceOf(RefusedException.class);
+        assertThat(run("user enable " + user).refusal()).contains("suspended");
+        receive(user, "still arrives");
+        receive(user("postmaster", name), "so does this");
+        assertThat(type("tenant export " + name + " --to ~/export")).contains("2 users with 2 messages");
+        assertThat(folder.resolve("export/users.csv")).content().contains(user).doesNotContain(ANN);
+
+        type("tenant resume " + name);
+        assertThat(inbox(user)).isEqualTo(2);
+        assertThat(node.image().directory().users().get(disabled).enabled()).isFalse();
+
+        assertThat(run("tenant remove " + name).refusal()).contains("revoke it first");
+        BearerTokens.list(node.image(), 0).stream()
+                .filter(token -> token.domains().contains(name))
+                .forEach(token -> type("token revoke " + token.name()));
+        assertThat(run("tenant remove " + name).refusal()).contains("still has users");
+        type("user remove " + disabled + " --delete-now", "user remove " + user);
+        assertThat(run("tenant remove " + name).refusal()).contains("is still kept");
+        type("user remove " + user + " --delete-now");
+        Wait.until("the mail is deleted", () -> run("tenant remove " + name).status() == 0);
+        assertThat(node.image().directory().domains()).doesNotContainKey(name + ".example");
+    }
+
+    @Test
+    void webmailHasTheTenantsLookUnderItsHostNames() throws IOException {
+        String name = tenant("");
+        Files.writeString(
+                folder.resolve("logo.txt"), "\uFEFF<?xml version='1.0'?>\n<svg xmlns='http://www.w3.org/2000/svg'/>");
+        Files.writeString(folder.resolve("logo.png"), "not a picture");
+        assertThat(run("tenant brand " + name + " --logo ~/logo.png").refusal()).contains("must be a PNG");
+        type("tenant brand " + name + " --display-name A</script>&B --language DE --logo ~/logo.txt");
+
+        try (Web own = new Web("Mail." + name + ".example");
+                Web other = new Web("mail.acme.example")) {
+            assertThat(own.send("GET", "/mail/", "").body())
+                    .contains("<html lang=\"de\">", "<title>A&lt;/script>&amp;B</title>", "data:image/svg+xml;base64,")
+                    .doesNotContain("A</script>");
+            assertThat(other.send("GET", "/mail/", "").body())
+                    .contains("<html lang=\"en\">", "<title>Posthouse</title>");
+        }
+    }
+
+    @Test
+    void aBackupBringsTenantsBack() {
+        String name = tenant("--users 7");
+        type(
+                "tenant brand " + name + " --display-name Saved",
+                "backup setup --to ~/backup --key-file ~/backup.key",
+                "backup run");
+        type("tenant remove " + name, "restore cluster --in-place");
+
+        DirectoryImage directory = node.image().directory();
+        assertThat(Tenants.of(directory, name + ".example")).get().satisfies(tenant -> assertThat(
+                        List.of(tenant.displayName(), tenant.limits().users()))
+                .isEqualTo(List.of("Saved", 7)));
+    }
+}

@@ -1,0 +1,95 @@
+package org.posthouse.cluster.directory;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.change.AddressingEvent;
+import org.posthouse.cluster.change.Change;
+import org.posthouse.cluster.change.Event;
+
+/// What a tenant has of the things that are limited.
+///
+/// @param quotaBytes the sum of the users' quotas
+/// @param withoutQuota how many users have none
+/// @param enabled how many users can log in
+public record TenantUse(int domains, int users, long quotaBytes, int withoutQuota, int enabled) {
+    public static final TenantUse NONE = new TenantUse(0, 0, 0, 0, 0);
+
+    /// By tenant. It reads every user.
+    public static Map<String, TenantUse> of(DirectoryImage directory) {
+        Map<String, TenantUse> all = new TreeMap<>();
+        directory.tenants().keySet().forEach(name -> all.put(name, NONE));
+        if (!all.isEmpty()) {
+            directory
+                    .domains()
+                    .values()
+                    .forEach(domain -> all.computeIfPresent(domain.tenant(), (_, use) -> use.withDomain()));
+            directory
+                    .users()
+                    .values()
+                    .forEach(user -> all.computeIfPresent(
+                            Tenants.nameOf(directory, user.address()),
+                            (_, use) -> use.withUser(user.quotaBytes(), user.enabled())));
+        }
+        return all;
+    }
+
+    private TenantUse withDomain() {
+        return new TenantUse(domains + 1, users, quotaBytes, withoutQuota, enabled);
+    }
+
+    TenantUse withUser(long quota, boolean logsIn) {
+        long sum = quotaBytes + quota < 0 ? Long.MAX_VALUE : quotaBytes + quota;
+        return new TenantUse(domains, users + 1, sum, withoutQuota + (quota == 0 ? 1 : 0), enabled + (logsIn ? 1 : 0));
+    }
+
+    /// Says why a tenant may not grow from this to another use. It may stay above a limit that was lowered.
+    Optional<String> objection(Tenant tenant, TenantUse next) {
+        Tenant.Limits limits = tenant.limits();
+        String name = "tenant " + tenant.name();
+        if (tenant.suspended().isPresent() && next.enabled > enabled) {
+            return Optional.of(name + " is suspended");
+        }
+        if (exceeds(domains, next.domains, limits.domains())) {
+            return Optional.of(name + " has reached its limit of domains, " + limits.domains());
+        }
+        if (exceeds(users, next.users, limits.users())) {
+            return Optional.of(name + " may have " + limits.users() + " users, and has " + users);
+        }
+        if (exceeds(quotaBytes, next.quotaBytes, limits.quotaBytes())
+                || (limits.quotaBytes() > 0 && next.withoutQuota > withoutQuota)) {
+            return Optional.of("each user of " + name + " needs a quota, and all together may have "
+                    + megabytes(limits.quotaBytes()) + "; " + megabytes(Math.max(0, limits.quotaBytes() - quotaBytes))
+                    + " are left");
+        }
+        return Optional.empty();
+    }
+
+    private static boolean exceeds(long before, long after, long limit) {
+        return limit > 0 && after > limit && after > before;
+    }
+
+    private static String megabytes(long bytes) {
+        return (bytes >> 20) + " MB";
+    }
+
+    /// Refuses a decision that takes a tenant over a limit, whichever command has led to it.
+    public static Optional<String> refusal(ClusterImage image, List<Event> events) {
+        if (image.directory().tenants().isEmpty()
+                || events.stream()
+                        .noneMatch(event -> event instanceof Event.OfDirectory || event instanceof AddressingEvent)) {
+            return Optional.empty();
+        }
+        DirectoryImage after =
+                image.apply(new Change(image.version(), 0, events)).image().directory();
+        Map<String, TenantUse> before = of(image.directory());
+        return of(after).entrySet().stream()
+                .flatMap(each -> before
+                        .getOrDefault(each.getKey(), NONE)
+                        .objection(after.tenants().get(each.getKey()), each.getValue())
+                        .stream())
+                .findFirst();
+    }
+}
