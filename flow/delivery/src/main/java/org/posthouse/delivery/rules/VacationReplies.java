@@ -149,7 +149,10 @@ public final class VacationReplies implements DeliveryFeature {
         DirectoryImage plain = image.withoutForwards();
         return AutomaticMail.is(header) || isOwn(plain, user, SenderTags.strip(sender))
                 ? Optional.empty()
-                : addressed(header).filter(each -> isOwn(plain, user, each)).findFirst();
+                : addressed(header)
+                        .map(each -> wasOwn(plain, user, each) ? user : each)
+                        .filter(each -> isOwn(plain, user, each))
+                        .findFirst();
     }
 
     private void answer(MailStore store, String user, Vacation vacation, String sender, Headers header)
@@ -205,6 +208,16 @@ public final class VacationReplies implements DeliveryFeature {
                 .filter(address -> !address.groupMark())
                 .limit(ADDRESSES_MAX)
                 .map(address -> new String(Octets.bytes(address.mailbox() + "@" + address.host()), UTF_8));
+    }
+
+    /// A user may be renamed without an alias while a message is queued.
+    private static boolean wasOwn(DirectoryImage image, String user, String address) {
+        DirectoryImage.User known = image.users().get(user);
+        return known != null
+                && Addresses.canonical(address)
+                        .filter(known.formerly()::contains)
+                        .filter(old -> !image.has(old))
+                        .isPresent();
     }
 
     /// Neither a team's alias nor a catch-all is anybody's own.
