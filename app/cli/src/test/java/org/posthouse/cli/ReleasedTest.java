@@ -187,7 +187,7 @@ class ReleasedTest {
 
     /// Samples of `write --all`, with their feature levels.
     @ParameterizedTest
-    @CsvSource({"48b1261b, 22", "d0f1b3e9, 23"})
+    @CsvSource({"48b1261b, 22", "d0f1b3e9, 23", "510e3655, 24"})
     void aFullSampleOpensInPlaceAndContinuesItsBackup(String commit, int level) throws Exception {
         ClusterFolder folder = unpack(commit);
         FormatHold.write(folder.process("n1"), level);
@@ -208,6 +208,21 @@ class ReleasedTest {
         String restore = "restore mailbox user1 --in-place --from " + backupAndKey();
         ReleasedCalendars.assertKeptAndRestored(
                 https, top, () -> Typed.on(POSTHOUSE, folder.dir(), restore).done());
+    }
+
+    @Test
+    void aSuspendedTenantKeepsItsLimitsAndResumes() throws Exception {
+        ClusterFolder folder = unpack("510e3655");
+        var _ = start(folder);
+        assertShown(folder, """
+                tenant list | suspended
+                tenant list | 1 of 7
+                tenant list --json | AcmeMail
+                role list | acme
+                user profile boss@acme.example | Founder
+                """);
+        Typed.on(POSTHOUSE, folder.dir(), "tenant resume acme").done();
+        ImapClient.login(imap, "boss@acme.example", "secret", Wait.PATIENCE).close();
     }
 
     @ParameterizedTest
