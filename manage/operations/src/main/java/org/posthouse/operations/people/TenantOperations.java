@@ -293,6 +293,7 @@ public final class TenantOperations {
             var query = Failures.checked(
                     () -> new AuditQuery("", "", since.orElse(0L) * 1000, until.orElse(0L) * 1000, max, own));
             return call.control().calls().call(AuditService.FIND, query).entries().stream()
+                    .filter(entry -> !entry.what().startsWith("tenant audit")) // The console reads it at each visit.
                     .flatMap(entry -> entry.concerning(own).stream())
                     .toList();
         }
