@@ -99,15 +99,10 @@ class ContactsTest {
                 return writing.capabilities();
             }
         });
+        var books = new DirectoryBooks(Photos.NONE);
+        var clock = InstantSource.system();
         jmap.add(new JmapContacts(
-                writing.blobs(),
-                () -> people,
-                new DirectoryBooks(Photos.NONE),
-                _ -> List.of(),
-                _ -> true,
-                () -> true,
-                InstantSource.system(),
-                indexBytesMax));
+                writing.blobs(), () -> people, books, _ -> List.of(), _ -> true, () -> true, clock, indexBytesMax));
         return jmap;
     }
 

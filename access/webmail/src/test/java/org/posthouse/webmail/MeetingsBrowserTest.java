@@ -280,7 +280,8 @@ class MeetingsBrowserTest {
         String card = DavTexts.contact(
                 "3.0",
                 "eve",
-                "FN:Eve Shared|EMAIL:eve@example.net|PHOTO;ENCODING=b;TYPE=GIF:R0lGODlhAQABAIAAAAAAAP///yH5BAEAAAAALAAAAAABAAEAAAIBRAA7");
+                "FN:Eve Shared|EMAIL:eve@example.net|PHOTO;ENCODING=b;TYPE=GIF:"
+                        + "R0lGODlhAQABAIAAAAAAAP///yH5BAEAAAAALAAAAAABAAEAAAIBRAA7");
         Assertions.assertThat(ann.dav
                         .send("PUT", "/dav/addressbooks/" + ann.user + "/default/eve", card)
                         .status())

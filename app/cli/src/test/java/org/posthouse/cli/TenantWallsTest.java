@@ -68,7 +68,8 @@ class TenantWallsTest extends TenantFixture {
     void furnishZebra() throws IOException {
         addUsers("zebra-gone@zebra.example");
         type(
-                "resource create vs1/words --type content-scanner --online --property engine=filter --property blocked-words=jackpot",
+                "resource create vs1/words --type content-scanner --online --property engine=filter"
+                        + " --property blocked-words=jackpot",
                 "scan rule add words --kind word --action quarantine",
                 "resource prop vs1/imap shared-administrators=" + ANN + "," + ZED,
                 "tenant brand zebra --display-name Zebra-Mail",
@@ -355,9 +356,10 @@ class TenantWallsTest extends TenantFixture {
     void jmapAndDavSpanTheTenantsDomainsAndNoMore() throws IOException {
         try (Web web = web().user(ANN)) {
             assertClean("", web.send("GET", "/jmap/session", "").body());
-            String request =
-                    "{'using':['urn:ietf:params:jmap:core','urn:ietf:params:jmap:mail','urn:ietf:params:jmap:submission',"
-                            + "'urn:ietf:params:jmap:contacts','urn:ietf:params:jmap:principals'],'methodCalls':[['%s',{'accountId':'%s',%s},'a']]}";
+            String request = "{'using':['urn:ietf:params:jmap:core','urn:ietf:params:jmap:mail',"
+                    + "'urn:ietf:params:jmap:submission',"
+                    + "'urn:ietf:params:jmap:contacts','urn:ietf:params:jmap:principals'],"
+                    + "'methodCalls':[['%s',{'accountId':'%s',%s},'a']]}";
             String own = Ids.account(ANN);
             assertThat(web.post("/jmap/api", request.formatted("ContactCard/get", "directory", "'ids':null"))
                             .body())
@@ -387,7 +389,8 @@ class TenantWallsTest extends TenantFixture {
 
             String search = DavTexts.xml(
                     "principal-property-search",
-                    "<property-search><prop><displayname/></prop><match>b</match></property-search><prop><displayname/></prop>");
+                    "<property-search><prop><displayname/></prop><match>b</match></property-search>"
+                            + "<prop><displayname/></prop>");
             assertThat(web.send("REPORT", "/dav/principals/", search).body())
                     .contains(BOB)
                     .doesNotContainIgnoringCase("zebra");

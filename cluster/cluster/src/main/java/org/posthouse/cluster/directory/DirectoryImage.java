@@ -530,123 +530,46 @@ public record DirectoryImage(
     }
 
     DirectoryImage domains(SortedMap<String, Domain> now) {
-        return new DirectoryImage(
-                now,
-                users,
-                aliases,
-                removed,
-                forwards,
-                lists,
-                hourlyLimits,
-                providers,
-                delegations,
-                ldapGroups,
-                tenants);
+        return DirectoryDraft.changed(this, next -> next.domains = now);
     }
 
     public DirectoryImage users(SortedMap<String, User> now) {
-        return new DirectoryImage(
-                domains,
-                now,
-                aliases,
-                removed,
-                forwards,
-                lists,
-                hourlyLimits,
-                providers,
-                delegations,
-                ldapGroups,
-                tenants);
+        return DirectoryDraft.changed(this, next -> next.users = now);
     }
 
     public DirectoryImage aliases(SortedMap<String, Alias> now) {
-        return new DirectoryImage(
-                domains,
-                users,
-                now,
-                removed,
-                forwards,
-                lists,
-                hourlyLimits,
-                providers,
-                delegations,
-                ldapGroups,
-                tenants);
+        return DirectoryDraft.changed(this, next -> next.aliases = now);
     }
 
     public DirectoryImage removed(SortedMap<String, Removed> now) {
-        return new DirectoryImage(
-                domains,
-                users,
-                aliases,
-                now,
-                forwards,
-                lists,
-                hourlyLimits,
-                providers,
-                delegations,
-                ldapGroups,
-                tenants);
+        return DirectoryDraft.changed(this, next -> next.removed = now);
     }
 
     public DirectoryImage forwards(SortedMap<String, Forward> now) {
-        return new DirectoryImage(
-                domains,
-                users,
-                aliases,
-                removed,
-                now,
-                lists,
-                hourlyLimits,
-                providers,
-                delegations,
-                ldapGroups,
-                tenants);
+        return DirectoryDraft.changed(this, next -> next.forwards = now);
     }
 
     public DirectoryImage lists(SortedMap<String, MailingList> now) {
-        return new DirectoryImage(
-                domains,
-                users,
-                aliases,
-                removed,
-                forwards,
-                now,
-                hourlyLimits,
-                providers,
-                delegations,
-                ldapGroups,
-                tenants);
+        return DirectoryDraft.changed(this, next -> next.lists = now);
     }
 
     public DirectoryImage hourlyLimits(SortedMap<String, Integer> now) {
-        return new DirectoryImage(
-                domains, users, aliases, removed, forwards, lists, now, providers, delegations, ldapGroups, tenants);
+        return DirectoryDraft.changed(this, next -> next.hourlyLimits = now);
     }
 
     public DirectoryImage providers(Providers now) {
-        return new DirectoryImage(
-                domains, users, aliases, removed, forwards, lists, hourlyLimits, now, delegations, ldapGroups, tenants);
+        return DirectoryDraft.changed(this, next -> next.providers = now);
     }
 
     public DirectoryImage delegations(SortedMap<String, Delegation> now, SortedMap<String, LdapGroup> groups) {
-        return new DirectoryImage(
-                domains, users, aliases, removed, forwards, lists, hourlyLimits, providers, now, groups, tenants);
+        return DirectoryDraft.changed(this, next -> {
+            next.delegations = now;
+            next.ldapGroups = groups;
+        });
     }
 
     public DirectoryImage tenants(SortedMap<String, Tenant> now) {
-        return new DirectoryImage(
-                domains,
-                users,
-                aliases,
-                removed,
-                forwards,
-                lists,
-                hourlyLimits,
-                providers,
-                delegations,
-                ldapGroups,
-                now);
+        return DirectoryDraft.changed(this, next -> next.tenants = now);
     }
 
     /// Whoever gets the address next has nothing of the one before.
