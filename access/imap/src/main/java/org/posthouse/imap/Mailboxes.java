@@ -99,7 +99,7 @@ public final class Mailboxes {
         if (mailbox.isPublic()) {
             return folders.rights(mailbox, user);
         }
-        if (store.isWalledOff(mailbox, user)) {
+        if (!mailbox.user().equals(user) && store.isWalledOff(mailbox, user)) {
             return Rights.NONE;
         }
         return administers(mailbox) ? Rights.ALL : mailbox.acl().of(user, mailbox.user());
@@ -181,7 +181,7 @@ public final class Mailboxes {
         if (place == null || !MailboxNames.fits(place.name())) {
             throw new No("CANNOT", "Invalid mailbox name");
         }
-        if (store.apart(Mailbox.home(place.owner(), place.name()), user)) {
+        if (!place.owner().equals(user) && store.apart(Mailbox.home(place.owner(), place.name()), user)) {
             throw new No("NOPERM", "No permission to create mailboxes there");
         }
         String above = place.name();

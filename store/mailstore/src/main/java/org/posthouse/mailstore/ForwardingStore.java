@@ -40,6 +40,11 @@ public abstract class ForwardingStore implements MailStore {
     }
 
     @Override
+    public boolean isWalledOff(Mailbox mailbox, String user) {
+        return behind.isWalledOff(mailbox, user);
+    }
+
+    @Override
     public boolean inGroup(String list, String user) {
         return behind.inGroup(list, user);
     }

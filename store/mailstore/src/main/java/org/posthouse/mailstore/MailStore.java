@@ -75,15 +75,15 @@ public interface MailStore {
     /// The same for a user whom the directory has here, so that a folder which a move hides is not taken for missing.
     ///
     /// @throws StoreException [StoreException#moving] while the user's mail is hidden
-    default Optional<Mailbox> mailboxUnlessMoving(String user, String name) {
-        Optional<Mailbox> found = mailbox(user, name);
+    static Optional<Mailbox> mailboxUnlessMoving(MailStore store, String user, String name) {
+        Optional<Mailbox> found = store.mailbox(user, name);
         if (found.isPresent() || Mailbox.communal(user)) {
             return found;
         }
-        if (numbers().isHidden(user)) {
+        if (store.numbers().isHidden(user)) {
             throw StoreException.moving();
         }
-        return mailbox(user, name); // A move may have ended meanwhile.
+        return store.mailbox(user, name); // A move may have ended meanwhile.
     }
 
     /// The mailbox with this id, also after a rename.

@@ -145,7 +145,7 @@ final class ClusterStore extends ForwardingStore {
     @Override
     public Optional<Mailbox> mailbox(String owner, String name) {
         if (!owner.equals(user) && stores.servers().serverOf(owner).equals(Optional.of(home))) {
-            return own.mailboxUnlessMoving(owner, name);
+            return MailStore.mailboxUnlessMoving(own, owner, name);
         }
         return locate(owner, name)
                 .flatMap(where ->

@@ -79,7 +79,7 @@ class DirectoryDecisionsTest {
         refused(new Command.SetAlias("post@example.org", List.of("post@example.org")), "would lead to itself");
         refused(new Command.AddDomain("example.org#7"), "is not a valid domain");
         refused(new Command.SetDomainProperty("nowhere.org", "postmaster", ""), "no domain nowhere.org");
-        refused(new Command.SetDomainProperty("example.org", "colour", "red"), "there is postmaster");
+        refused(new Command.SetDomainProperty("example.org", "colour", "red"), "there are postmaster");
         refused(new Command.SetDomainProperty("example.org", "postmaster", "x@example.org"), "no user x@example.org");
         refused(new Command.RemoveAlias("all@example.org"), "no alias");
     }

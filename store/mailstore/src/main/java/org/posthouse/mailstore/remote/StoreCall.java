@@ -21,7 +21,7 @@ public enum StoreCall {
     PING((_, _, _) -> {}),
     MAILBOXES((store, in, out) -> StoreCodec.list(out, store.mailboxes(in.text()), StoreCodec::mailbox)),
     MAILBOX_BY_NAME((store, in, out) ->
-            StoreCodec.optional(out, store.mailboxUnlessMoving(in.text(), in.text()), StoreCodec::mailbox)),
+            StoreCodec.optional(out, MailStore.mailboxUnlessMoving(store, in.text(), in.text()), StoreCodec::mailbox)),
     MAILBOX((store, in, out) -> StoreCodec.optional(out, store.mailbox(in.number()), StoreCodec::mailbox)),
     STATUS((store, in, out) -> StoreCodec.status(out, store.status(in.number()))),
     DELETED_BYTES((store, in, out) -> out.number(store.deletedBytes(in.number()))),
