@@ -85,7 +85,7 @@ final class QueryFilter {
         // A client can ignore an item too many, but cannot show one that it lacks.
         return ItemBudget.attempt(() -> budget.next(
                         listed.summary().bytes(),
-                        () -> listed.parent().path().isDirectory()
+                        () -> listed.text().isEmpty() && listed.parent().path().isDirectory()
                                 ? listed.parent()
                                         .items()
                                         .searchable(listed.path().name())
