@@ -44,7 +44,7 @@ final class ReleasedCalendars {
     /// Commands, and part of what they print. The sample keeps its deleted event for 999 days, the most there is.
     static String shown() {
         boolean kept = Instant.now().isBefore(Instant.parse("2029-09-01T00:00:00Z"));
-        return "room list | lisbon@example.org" + (kept ? "\nundelete list bob | deleted by mistake" : "");
+        return "room list | lisbon@example.org" + (kept ? "\nundelete list bob@example.org | deleted by mistake" : "");
     }
 
     /// What `--meetings` has stored.

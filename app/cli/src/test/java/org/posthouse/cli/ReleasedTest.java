@@ -205,7 +205,7 @@ class ReleasedTest {
             Typed.on(POSTHOUSE, folder.dir(), command).done();
         }
         assertApi(folder);
-        String restore = "restore mailbox user1 --in-place --from " + backupAndKey();
+        String restore = "restore mailbox user1@example.org --in-place --from " + backupAndKey();
         ReleasedCalendars.assertKeptAndRestored(
                 https, top, () -> Typed.on(POSTHOUSE, folder.dir(), restore).done());
     }
@@ -219,7 +219,7 @@ class ReleasedTest {
                 tenant list | 1 of 7
                 tenant list --json | AcmeMail
                 role list | acme
-                user profile boss@acme.example | Founder
+                user show boss@acme.example | Founder
                 """);
         Typed.on(POSTHOUSE, folder.dir(), "tenant resume acme").done();
         ImapClient.login(imap, "boss@acme.example", "secret", Wait.PATIENCE).close();
@@ -386,7 +386,7 @@ class ReleasedTest {
         var _ = start(folder);
         assertMail("822556a7");
         assertJmap("822556a7");
-        String restore = "restore mailbox user1 --in-place --from " + backupAndKey();
+        String restore = "restore mailbox user1@example.org --in-place --from " + backupAndKey();
         ReleasedCalendars.assertKeptAndRestored(
                 https, top, () -> Typed.on(POSTHOUSE, folder.dir(), restore).done());
     }

@@ -1,18 +1,27 @@
 package org.posthouse.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.security.GeneralSecurityException;
+import java.security.Signature;
+import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.posthouse.admin.BearerTokens;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.Tenants;
+import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.RefusedException;
+import org.posthouse.testkit.RsaKey;
 import org.posthouse.testkit.Wait;
 
 class TenantsTest extends TenantFixture {
@@ -165,6 +174,46 @@ class TenantsTest extends TenantFixture {
         type("alias remove " + user("door", other), "user remove " + guest);
         assertThat(submit(own, own, own, "to nobody")).isEqualTo("accepted");
         Wait.until("the bounce, as for any outside address", () -> inbox(own) > 0);
+    }
+
+    @Test
+    void anOpenIdProviderVouchesOnlyForItsOwnTenant() throws Exception {
+        String name = tenant("");
+        String own = user("own", name);
+        addUsers(own);
+        Base64.Encoder base64 = Base64.getMimeEncoder();
+        Files.writeString(
+                folder.resolve("key.pem"),
+                "-----BEGIN PUBLIC KEY-----\n"
+                        + base64.encodeToString(RsaKey.PAIR.getPublic().getEncoded()) + "\n-----END PUBLIC KEY-----");
+        type(
+                "oidc set --issuer host --audience mail --keys ~/key.pem",
+                "oidc set --issuer theirs --audience mail --keys ~/key.pem --tenant " + name);
+
+        assertThat(logsIn(own, "theirs")).isTrue();
+        assertThat(logsIn(ANN, "host")).isTrue();
+        assertThat(logsIn(ANN, "theirs")).isFalse();
+        assertThat(logsIn(own, "host")).isFalse();
+        type("oidc remove");
+    }
+
+    private boolean logsIn(String user, String issuer) throws IOException, GeneralSecurityException {
+        Base64.Encoder url = Base64.getUrlEncoder().withoutPadding();
+        String claims = "{'iss':'%s','aud':'mail','sub':'%2$s','email':'%2$s','email_verified':true,'exp':%3$d}"
+                .formatted(issuer, user, Instant.now().getEpochSecond() + 600);
+        String signed = Stream.of("{'alg':'RS256'}", claims)
+                .map(json -> url.encodeToString(json.replace('\'', '"').getBytes(UTF_8)))
+                .collect(Collectors.joining("."));
+        Signature rsa = Signature.getInstance("SHA256withRSA");
+        rsa.initSign(RsaKey.PAIR.getPrivate());
+        rsa.update(signed.getBytes(UTF_8));
+        String sasl = "user=" + user + "\1auth=Bearer " + signed + "." + url.encodeToString(rsa.sign()) + "\1\1";
+        try (ImapClient imap = ImapClient.connect(atNode(143), Wait.PATIENCE)) {
+            imap.startTls();
+            imap.raw(("a AUTHENTICATE XOAUTH2 " + Base64.getEncoder().encodeToString(sasl.getBytes(UTF_8)) + "\r\n")
+                    .getBytes(UTF_8));
+            return imap.rawLine().startsWith("a OK");
+        }
     }
 
     @Test
