@@ -45,6 +45,9 @@ public final class Expectations {
     public boolean discardsSecrets;
     public boolean trashExpires;
 
+    /// What is filed while a clock is ahead bears that date, and so may expire late.
+    public boolean clockWasAhead;
+
     /// Whether a recovery is going to lose the newest changes.
     public boolean atRisk;
 

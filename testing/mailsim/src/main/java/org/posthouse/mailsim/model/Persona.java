@@ -93,6 +93,14 @@ public final class Persona {
         mail.allWent(place);
     }
 
+    /// The same, if it may not have happened yet.
+    public void mayLoseAll(Place place) {
+        deleted.put(place, false);
+        while (mail.surelyHas(place)) {
+            mail.mayGo(place);
+        }
+    }
+
     @Override
     public String toString() {
         return address;

@@ -81,7 +81,7 @@ final class ComplianceSteps {
                     .filter(place -> place.folder().equals("Trash"))
                     .toList();
             if (scene.model.trashExpires && account.exists() && !expired.isEmpty()) {
-                expired.forEach(account::lostAll);
+                expired.forEach(scene.model.clockWasAhead ? account::mayLoseAll : account::lostAll);
                 new Inspector(scene).checkMail(account);
             }
         }

@@ -114,6 +114,7 @@ final class FaultSteps {
     }
 
     private static void jumpClock(SimScene scene, StoryStep step) {
+        scene.model.clockWasAhead = true;
         Stream<String> machines = step.says(0, "every machine")
                 ? Stream.concat(scene.cluster.nodes().stream(), Stream.of(SimCluster.FRONT_END))
                 : Stream.of(step.word(0));
