@@ -116,7 +116,13 @@ final class Drill {
             List<AccountSlice> slices;
             try (StoreSnapshot empty = StoreSnapshot.of(scratch)) {
                 ServerRestore restore = new ServerRestore(
-                        saved, reader, user -> UserMail.local(store, user), empty, Duration.ZERO, report);
+                        saved,
+                        reader,
+                        user -> UserMail.local(store, user),
+                        empty,
+                        Duration.ZERO,
+                        ClusterImage.FEATURE_LEVEL,
+                        report);
                 slices = restoreSlices(restore);
                 if (users.isEmpty()) {
                     restore.quarantine();

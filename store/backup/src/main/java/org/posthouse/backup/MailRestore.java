@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.posthouse.cluster.ClusterImage;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.MailboxNames;
 import org.posthouse.mail.Rights;
@@ -44,6 +45,7 @@ final class MailRestore {
     private final StoreSnapshot live;
     private final ResultDraft report;
     private final long ageSeconds;
+    private final int featureLevel;
     private final RestoredNumbers numbers;
 
     /// Where bodies are by now that several messages had, so that they are stored once again.
@@ -67,7 +69,13 @@ final class MailRestore {
     /// @param live what the store had before
     /// @param age of the restore point
     MailRestore(
-            PackReader reader, Function<String, UserMail> mail, StoreSnapshot live, Duration age, ResultDraft report) {
+            PackReader reader,
+            Function<String, UserMail> mail,
+            StoreSnapshot live,
+            Duration age,
+            int featureLevel,
+            ResultDraft report) {
+        this.featureLevel = featureLevel;
         this.reader = reader;
         this.mail = mail;
         this.live = live;
@@ -196,14 +204,16 @@ final class MailRestore {
             noteFirstId(user, id, folder);
         }
 
-        user.execute(new Action.Restore(new RestoreStep.Install(
+        var install = new RestoreStep.Install(
                 id,
                 route.below + folder.name(),
                 route.below.isEmpty() ? folder.specialUse() : "",
                 rights(folder, route, present),
                 folder.uidValidity() + ageSeconds,
                 old.map(Folder::id).orElse(0L),
-                old.isEmpty() ? UidSet.EMPTY : alike(live, old.get(), filling.restored.build()))));
+                old.isEmpty() ? UidSet.EMPTY : alike(live, old.get(), filling.restored.build()));
+        user.execute(new Action.Restore(
+                featureLevel < ClusterImage.ACCOUNTS_LEVEL ? install : new RestoreStep.InstallWithDeliveries(install)));
         filling.lost.forEach((why, uids) ->
                 report.problem(shown(route.from, folder) + ": UIDs " + uids.build() + " are not restored: " + why));
     }

@@ -62,6 +62,7 @@ final class ServerRestore {
             Function<String, UserMail> users,
             StoreSnapshot live,
             Duration age,
+            int featureLevel,
             ResultDraft report) {
         this.saved = saved;
         this.reader = reader;
@@ -69,7 +70,7 @@ final class ServerRestore {
         this.users = users;
         this.age = age;
         this.report = report;
-        this.mail = new MailRestore(reader, users, live, age, report);
+        this.mail = new MailRestore(reader, users, live, age, featureLevel, report);
         this.store = users.apply(Mailbox.SHARED);
     }
 

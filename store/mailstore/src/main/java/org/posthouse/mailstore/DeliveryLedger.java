@@ -16,8 +16,8 @@ import org.posthouse.mailstore.index.Meta;
 
 /// Recognises the repeats of one delivery while it is applied.
 ///
-/// Each mailbox that got it has a record: content hash, UID, and the likeness if any. A user's INBOX never changes its
-/// id, so it also stands for the user: if the message went elsewhere, its record is content hash, 0, mailbox, UID.
+/// Each mailbox that got it has a record: content hash, UID, and the likeness if any. A user's INBOX is always there,
+/// so it also stands for the user: if the message went elsewhere, its record is content hash, 0, mailbox, UID.
 public record DeliveryLedger(Work work, Action.Deliver action, long content) {
     private boolean byRecipient(String user) {
         return work.meta.level >= Meta.LEVEL_OF_RECIPIENTS && !Mailbox.communal(user);
@@ -105,13 +105,7 @@ public record DeliveryLedger(Work work, Action.Deliver action, long content) {
         if (besideInbox(target) || (placed.came() == Came.REPEATED_BY_CLIENT && byRecipient(target.user()))) {
             long inbox = mailboxId(target.user(), MailboxNameRules.INBOX);
             if (inbox != 0 && work.rows.get(key(inbox)) == null) {
-                put(
-                        key(inbox),
-                        new ByteWriter(32)
-                                .fixed64(content)
-                                .number(0)
-                                .number(placed.mailboxId())
-                                .number(placed.uid()));
+                put(key(inbox), pointer(content, placed));
             }
         }
     }
@@ -119,6 +113,27 @@ public record DeliveryLedger(Work work, Action.Deliver action, long content) {
     private void put(byte[] key, ByteWriter record) {
         work.rows.put(key, record.done());
         work.queue(Expiry.DELIVERY, key);
+    }
+
+    /// Gives the records of a mailbox to the one that a restore puts in its place. They still name the old mailbox,
+    /// since a UID may mean another message in the new one.
+    public static void handOver(Work work, long from, long to) {
+        byte[] prefix = Keys.ofMailbox(Keys.DELIVERY, from);
+        work.index.scan(prefix, prefix, (old, record) -> {
+            Placed placed = place(record, from);
+            byte[] key = Keys.delivery(to, Keys.deliveryIdOf(old));
+            work.rows.put(key, pointer(new ByteReader(record).fixed64(), placed).done());
+            work.queue(Expiry.DELIVERY, key);
+            return true;
+        });
+    }
+
+    private static ByteWriter pointer(long content, Placed placed) {
+        return new ByteWriter(32)
+                .fixed64(content)
+                .number(0)
+                .number(placed.mailboxId())
+                .number(placed.uid());
     }
 
     /// Null if the record has none.

@@ -7,6 +7,7 @@ import org.posthouse.mail.UidSet;
 /// What a restore needs besides [Action.Import], as part of [Action.Restore].
 public sealed interface RestoreStep
         permits RestoreStep.Install,
+                RestoreStep.InstallWithDeliveries,
                 RestoreStep.SkipIds,
                 RestoreStep.SkipAhead,
                 RestoreStep.Stage,
@@ -27,6 +28,9 @@ public sealed interface RestoreStep
             long replacedId,
             UidSet superseded)
             implements RestoreStep {}
+
+    /// The same, and a repeat of a delivery to the old folder is still recognised. From feature level 24 on.
+    record InstallWithDeliveries(Install install) implements RestoreStep {}
 
     /// Gives no lower ids from now on: clients may know them from a store that was lost (RFC 8474).
     record SkipIds(long bodyNext, long mailboxNext) implements RestoreStep {}

@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Acl;
 import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.DeliveryLedger;
 import org.posthouse.mailstore.FillStep;
 import org.posthouse.mailstore.NewBody;
 import org.posthouse.mailstore.RestoreStep;
@@ -25,6 +26,7 @@ final class RestoreActions {
     private static final int REQUEUE = 4;
     private static final int FILL = 5;
     private static final int SKIP_AHEAD = 6;
+    private static final int INSTALL_WITH_DELIVERIES = 7;
     private static final long UID_MAX = 0xffffffffL;
 
     private RestoreActions() {}
@@ -32,7 +34,8 @@ final class RestoreActions {
     static Action.Done apply(Work work, Action.Restore action) {
         switch (action.step()) {
             case FillStep step -> FillActions.apply(work, step);
-            case RestoreStep.Install install -> install(work, install);
+            case RestoreStep.Install install -> install(work, install, false);
+            case RestoreStep.InstallWithDeliveries(RestoreStep.Install install) -> install(work, install, true);
             case RestoreStep.SkipIds skip -> {
                 work.meta.bodyNext = Math.max(work.meta.bodyNext, skip.bodyNext());
                 work.meta.mailboxNext =
@@ -49,7 +52,7 @@ final class RestoreActions {
         return new Action.Done();
     }
 
-    private static void install(Work work, RestoreStep.Install step) {
+    private static void install(Work work, RestoreStep.Install step, boolean withDeliveries) {
         MailboxRow folder = work.mailbox(step.mailboxId());
         String name = MailboxNameRules.forNew(work, step.name());
         if (folder.name.equals(MailboxNameRules.INBOX) || (name + "/").startsWith(folder.name + "/")) {
@@ -59,6 +62,9 @@ final class RestoreActions {
         MailboxRow old = work.mailbox(folder.user, name);
         if (old != null) {
             validity = Math.max(validity, old.uidValidity + 1);
+            if (withDeliveries) {
+                DeliveryLedger.handOver(work, old.id, folder.id);
+            }
             succeed(work, old, folder, old.id == step.replacedId() ? step.superseded() : UidSet.EMPTY);
         }
         if (validity <= UID_MAX) {
@@ -99,14 +105,9 @@ final class RestoreActions {
     static void encode(Action.Restore action, ByteWriter asked, ByteWriter rest) {
         switch (action.step()) {
             case FillStep step -> FillCodec.encode(step, asked.octet(FILL), rest);
-            case RestoreStep.Install step -> {
-                step.acl()
-                        .encode(asked.octet(INSTALL)
-                                .number(step.mailboxId())
-                                .text(step.name())
-                                .text(step.specialUse()));
-                asked.number(step.uidValidityMin()).number(step.replacedId()).uids(step.superseded());
-            }
+            case RestoreStep.Install step -> encode(step, asked.octet(INSTALL));
+            case RestoreStep.InstallWithDeliveries(RestoreStep.Install step) ->
+                encode(step, asked.octet(INSTALL_WITH_DELIVERIES));
             case RestoreStep.SkipIds skip ->
                 asked.octet(SKIP_IDS).number(skip.bodyNext()).number(skip.mailboxNext());
             case RestoreStep.SkipAhead skip -> {
@@ -124,6 +125,22 @@ final class RestoreActions {
         }
     }
 
+    private static void encode(RestoreStep.Install step, ByteWriter asked) {
+        step.acl().encode(asked.number(step.mailboxId()).text(step.name()).text(step.specialUse()));
+        asked.number(step.uidValidityMin()).number(step.replacedId()).uids(step.superseded());
+    }
+
+    private static RestoreStep.Install decodeInstall(ByteReader asked) {
+        return new RestoreStep.Install(
+                asked.number(),
+                asked.text(),
+                asked.text(),
+                Acl.decode(asked),
+                asked.number(),
+                asked.number(),
+                asked.uids());
+    }
+
     private static SortedMap<Long, Long> validities(ByteReader asked) {
         SortedMap<Long, Long> byId = new TreeMap<>();
         for (int left = asked.count(); left > 0; left--) {
@@ -136,15 +153,8 @@ final class RestoreActions {
         int kind = asked.octet();
         return new Action.Restore(
                 switch (kind) {
-                    case INSTALL ->
-                        new RestoreStep.Install(
-                                asked.number(),
-                                asked.text(),
-                                asked.text(),
-                                Acl.decode(asked),
-                                asked.number(),
-                                asked.number(),
-                                asked.uids());
+                    case INSTALL -> decodeInstall(asked);
+                    case INSTALL_WITH_DELIVERIES -> new RestoreStep.InstallWithDeliveries(decodeInstall(asked));
                     case FILL -> FillCodec.decode(asked, rest);
                     case SKIP_IDS -> new RestoreStep.SkipIds(asked.number(), asked.number());
                     case SKIP_AHEAD -> new RestoreStep.SkipAhead(asked.number(), validities(asked));

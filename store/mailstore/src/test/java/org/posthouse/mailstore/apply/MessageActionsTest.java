@@ -24,6 +24,7 @@ import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.MailboxStatus;
 import org.posthouse.mailstore.NewBody;
+import org.posthouse.mailstore.RestoreStep;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.StoreException.Kind;
 import org.posthouse.mailstore.StoreFixture;
@@ -85,6 +86,19 @@ final class MessageActionsTest {
                 .isEqualTo(at.store.message(at.inbox().id(), 1).orElseThrow().bodyId());
         refused(Kind.NO_SUCH_MAILBOX, () -> at.run(StoreFixture.delivery("y", "text", "INBOX", "Nowhere")));
         assertThat(at.store.status(at.inbox().id()).messages()).isEqualTo(1);
+    }
+
+    @Test
+    void deliveryRepeatedAfterARestoreInPlaceHappensOnce() {
+        Action.Deliver toInbox = StoreFixture.delivery("x", "Subject: a\r\n\r\ntext", "INBOX");
+        at.run(toInbox);
+        for (int restores = 0; restores < 2; restores++) {
+            var install = new RestoreStep.Install(at.create("Filled"), "INBOX", "", Acl.NONE, 0, 0, UidSet.EMPTY);
+            at.run(new Action.Restore(new RestoreStep.InstallWithDeliveries(install)));
+
+            assertThat(at.run(toInbox).placed().getFirst().repeated()).isTrue();
+            assertThat(at.store.status(at.inbox().id()).messages()).isEqualTo(1);
+        }
     }
 
     @Test
