@@ -45,8 +45,8 @@ public final class Expectations {
     public boolean discardsSecrets;
     public boolean trashExpires;
 
-    /// What is filed while a clock is ahead bears that date, and so may expire late.
-    public boolean clockWasAhead;
+    /// The most that a clock has been ahead. What is filed meanwhile bears that date, and may expire so much later.
+    public int daysAhead;
 
     /// Whether a recovery is going to lose the newest changes.
     public boolean atRisk;

@@ -10,6 +10,7 @@ import org.posthouse.mailsim.steps.StepKind.Turn;
 
 /// Journaling, legal holds, retention, and administrators who remove or undelete mail.
 final class ComplianceSteps {
+    private static final int TRASH_DAYS = 2;
     static final List<StepKind> ALL = List.of(
             new StepKind("journal", Turn.FIRST, 1, "all mail is journaled", (scene, _) -> {
                 scene.operator.run("journal set " + scene.model.archive);
@@ -19,7 +20,7 @@ final class ComplianceSteps {
             new StepKind("holds", Turn.ALONE, 2, "{person} is put on hold", ComplianceSteps::hold),
             new StepKind("holds", Turn.ALONE, 1, "the hold of {person} ends", ComplianceSteps::release),
             new StepKind("retention", Turn.FIRST, 1, "Trash is emptied after two days", (scene, _) -> {
-                scene.operator.run("retention set Trash 2 --yes");
+                scene.operator.run("retention set Trash " + TRASH_DAYS + " --yes");
                 scene.model.trashExpires = true;
             }),
             new StepKind("retention", Turn.ALONE, 1, "{3|3|16} days pass", ComplianceSteps::passDays),
@@ -75,13 +76,14 @@ final class ComplianceSteps {
         scene.cluster.suspend(Duration.ofDays(step.count(0)));
         scene.spread();
         scene.model.quarantine.clear();
+        boolean due = step.count(0) > TRASH_DAYS + scene.model.daysAhead;
         for (Persona account : scene.model.accounts()) {
             account.deleted.replaceAll((_, _) -> false);
             List<Place> expired = account.mail.places().stream()
                     .filter(place -> place.folder().equals("Trash"))
                     .toList();
             if (scene.model.trashExpires && account.exists() && !expired.isEmpty()) {
-                expired.forEach(scene.model.clockWasAhead ? account::mayLoseAll : account::lostAll);
+                expired.forEach(due ? account::lostAll : account::mayLoseAll);
                 new Inspector(scene).checkMail(account);
             }
         }

@@ -114,7 +114,7 @@ final class FaultSteps {
     }
 
     private static void jumpClock(SimScene scene, StoryStep step) {
-        scene.model.clockWasAhead = true;
+        scene.model.daysAhead = Math.max(scene.model.daysAhead, step.count(1));
         Stream<String> machines = step.says(0, "every machine")
                 ? Stream.concat(scene.cluster.nodes().stream(), Stream.of(SimCluster.FRONT_END))
                 : Stream.of(step.word(0));
