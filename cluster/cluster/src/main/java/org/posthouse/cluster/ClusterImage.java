@@ -61,7 +61,10 @@ public record ClusterImage(
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = OmitDefault.class)
         Registry registry) {
     /// The feature level that this release writes and reads.
-    public static final int FEATURE_LEVEL = 24;
+    public static final int FEATURE_LEVEL = 25;
+
+    /// From this level on there are passkeys, password links, SCIM, locked users and the history of users' activity.
+    public static final int ACCOUNT_SECURITY_LEVEL = 25;
 
     /// From this level on there are tenants, and users have a profile in the directory.
     public static final int ACCOUNTS_LEVEL = 24;
