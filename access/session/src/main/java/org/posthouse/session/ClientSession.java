@@ -9,6 +9,7 @@ import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.wire.Actor;
 import org.posthouse.wire.Duplex;
 import org.posthouse.wire.WireReader;
 import org.posthouse.wire.budget.Budget;
@@ -36,6 +37,7 @@ public abstract class ClientSession {
     private boolean over;
     private int loginFailures;
     private Requester requester;
+    private Optional<Actor> actor = Optional.empty();
     private long bytesReported;
 
     /// Where a session comes from.
@@ -213,6 +215,7 @@ public abstract class ClientSession {
         store = seenBy(serve.user(), serve.store());
         user = serve.user();
         requester = new Requester(user, requester.client(), requester.protocol());
+        actor = Optional.of(new Actor(user, requester.protocol(), requester.client(), ""));
         clock.loggedIn();
         limitSilence();
     }
@@ -283,8 +286,10 @@ public abstract class ClientSession {
     public final void request(Work work) throws IOException {
         origin.server.requests().serve(requester, this::abandoned, () -> {
             try {
-                work.run();
-                return work;
+                return Actor.runAs(actor, () -> {
+                    work.run();
+                    return work;
+                });
             } finally {
                 long bytes = clock.bytesRead() + bytesWritten();
                 Budget.report(Math.max(0, bytes - bytesReported));

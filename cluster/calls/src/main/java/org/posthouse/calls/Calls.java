@@ -23,6 +23,7 @@ import org.posthouse.link.call.CallRefusedException;
 import org.posthouse.link.call.CallRefusedException.Reason;
 import org.posthouse.link.call.CallTarget;
 import org.posthouse.link.call.LinkCall;
+import org.posthouse.wire.Actor;
 
 /// Makes typed calls: checks the feature level, finds the node that answers, and follows failovers and moves.
 public final class Calls {
@@ -179,6 +180,7 @@ public final class Calls {
             throw new CallRefusedException(Reason.NOT_FOUND, "there is no virtual server '" + server + "'");
         }
         Map<String, String> fields = new HashMap<>(Map.of(SERVER, server, VERSION, Long.toString(image.version())));
+        Actor.addTo(fields);
         if (routes.usesOperatorNames()) {
             fields.put(OPERATOR_NAMES, "true");
         }

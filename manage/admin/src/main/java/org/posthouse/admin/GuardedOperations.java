@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.posthouse.http.Problem;
+import org.posthouse.wire.Actor;
 import org.posthouse.wire.LogText;
 import org.posthouse.wire.budget.Budget;
 import org.posthouse.wire.budget.BudgetException;
@@ -126,10 +127,11 @@ public final class GuardedOperations implements Operations {
     }
 
     private JsonNode guarded(Call call, Consumer<String> progress) {
+        Actor actor = new Actor(call.caller.name(), Actor.CONSOLE, call.caller.client(), "");
         try {
             return guard.run(
                     call.caller, call.operation, call.arguments, () -> new Authorization(call.caller, call.operation)
-                            .run(() -> budgeted(call, progress)));
+                            .run(() -> actor.run(() -> budgeted(call, progress))));
         } catch (IOException e) {
             throw Problem.of(e);
         }

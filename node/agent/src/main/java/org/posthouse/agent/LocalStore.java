@@ -23,6 +23,7 @@ import org.posthouse.mailstore.StoreSource;
 import org.posthouse.mailstore.index.MessageRow;
 import org.posthouse.mailstore.views.Changes;
 import org.posthouse.mailstore.views.MailboxView;
+import org.posthouse.wire.Actor;
 
 /// A virtual server's store as its services hold it for good, while the replica behind it comes and goes.
 /// Services know users by their addresses, the replica by the names that their mail lies under ([StoreNames]).
@@ -187,7 +188,8 @@ final class LocalStore implements MailStore {
     @Override
     public <R> R execute(CommandId command, Action<R> action, Duration deadline) {
         outdated.freeze(store());
-        return store().execute(command, names.stored(action), deadline);
+        Optional<Actor> actor = Actor.current().map(who -> who.withUser(names.stored(who.user())));
+        return store().execute(command, actor, names.stored(action), deadline);
     }
 
     @Override

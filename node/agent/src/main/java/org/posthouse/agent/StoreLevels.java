@@ -9,6 +9,9 @@ final class StoreLevels {
     /// The highest that every node of a cluster can apply by.
     static int of(ClusterImage image) {
         int features = image.created() ? image.featureLevel() : 1;
+        if (features >= ClusterImage.ACCOUNT_SECURITY_LEVEL) {
+            return 13;
+        }
         if (features >= ClusterImage.ACCIDENTS_LEVEL) {
             return 12;
         }

@@ -2,6 +2,7 @@ package org.posthouse.feature;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import org.posthouse.calls.Calls;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.link.LinkServices;
@@ -14,6 +15,7 @@ import org.posthouse.link.call.LinkCall;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.wire.Actor;
 
 /// The owner's end of a call to a user or a virtual server. It finds the store, and lets an answer or a refusal out
 /// only once the store has confirmed that this node was its owner throughout.
@@ -55,7 +57,9 @@ public final class OwnerCalls {
             String group =
                     call.target() instanceof CallTarget.Server<Q> && operatorName ? image.storageGroup(server) : server;
             MailStore store = node.store(group).orElseThrow(() -> Calls.notOnline(server));
-            return confirmed(new Owned(context, image, group, store), handler, request);
+            Optional<Actor> actor =
+                    LinkServices.nodes(context.peer()) ? Actor.ofCall(context.fields()) : Optional.empty();
+            return Actor.runAs(actor, () -> confirmed(new Owned(context, image, group, store), handler, request));
         });
     }
 

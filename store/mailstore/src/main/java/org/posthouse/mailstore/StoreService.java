@@ -30,6 +30,7 @@ import org.posthouse.mailstore.views.Changes;
 import org.posthouse.mailstore.views.MailboxView;
 import org.posthouse.replication.ReplicatedLog;
 import org.posthouse.replication.ReplicationException;
+import org.posthouse.wire.Actor;
 import org.posthouse.wire.Rush;
 import org.posthouse.wire.ShortWaits;
 import org.posthouse.wire.TrustedClock;
@@ -311,6 +312,11 @@ public final class StoreService implements MailStore {
 
     @Override
     public <R> R execute(CommandId command, Action<R> action, Duration deadline) {
+        return execute(command, Actor.current(), action, deadline);
+    }
+
+    /// Carries out an action for an actor whose user is given by the stored name.
+    public <R> R execute(CommandId command, Optional<Actor> actor, Action<R> action, Duration deadline) {
         Epoch epoch = gate.require();
         long endNanos = background.nanos() + deadline.toNanos();
         if (ActionRules.takesRoom(action) && !hasRoom() && !isRepeat(action)) {
@@ -338,7 +344,8 @@ public final class StoreService implements MailStore {
         if (group.level() < Meta.LEVEL_OF_ATTRIBUTES) {
             sent = QueueAttributes.dropped(sent);
         }
-        byte[] entry = Entry.encodeAct(wallMillis.getAsLong(), epoch, command, sent);
+        Optional<Actor> logged = group.level() < Meta.LEVEL_OF_ACTIVITY ? Optional.empty() : actor;
+        byte[] entry = Entry.encodeAct(wallMillis.getAsLong(), epoch, command, logged, sent);
         if (command.session().equals(CommandId.NONE.session())) {
             return result(action, propose(entry, endNanos));
         }

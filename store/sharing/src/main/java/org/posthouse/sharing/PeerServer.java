@@ -3,6 +3,7 @@ package org.posthouse.sharing;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,6 +24,7 @@ import org.posthouse.mailstore.index.ByteWriter;
 import org.posthouse.mailstore.remote.StoreAnswers;
 import org.posthouse.mailstore.remote.StoreCall;
 import org.posthouse.mailstore.remote.StoreCodec;
+import org.posthouse.wire.Actor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -208,9 +210,11 @@ final class PeerServer {
     private byte[] send(byte[] request, long end) throws IOException {
         Link owner = servers.owner(name).orElseThrow(() -> new IOException("no link to its owner"));
         Duration timeout = Duration.ofNanos(Math.max(end - background.nanos(), ANSWER_WAIT_MIN.toNanos()));
+        Map<String, String> fields = new HashMap<>(RemoteBudgets.fields());
+        Actor.addTo(fields);
         AtomicReference<LinkStream> underWay = new AtomicReference<>();
         try {
-            return StoreCallService.CALL.within(timeout).ask(owner, request, RemoteBudgets.fields(), stream -> {
+            return StoreCallService.CALL.within(timeout).ask(owner, request, fields, stream -> {
                 underWay.set(stream);
                 calls.put(stream, owner);
                 cancelIfStale(stream, owner);

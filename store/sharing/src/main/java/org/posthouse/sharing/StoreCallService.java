@@ -24,6 +24,7 @@ import org.posthouse.mailstore.index.Meta;
 import org.posthouse.mailstore.remote.StoreAnswers;
 import org.posthouse.mailstore.remote.StoreCall;
 import org.posthouse.mailstore.remote.StoreCodec;
+import org.posthouse.wire.Actor;
 import org.posthouse.wire.budget.Budget;
 import org.posthouse.wire.budget.BudgetException;
 import org.slf4j.Logger;
@@ -87,7 +88,8 @@ final class StoreCallService {
             handlers.apply(server).answer(owned, arguments, out);
         };
         try {
-            Budget.Task<byte[], IOException> task = () -> StoreAnswers.answer(store.get(), checked, in, true);
+            Budget.Task<byte[], IOException> task =
+                    () -> Actor.runAs(Actor.ofCall(fields), () -> StoreAnswers.answer(store.get(), checked, in, true));
             return budgeted.contains(topic)
                     ? servers.node().requests().serve(RemoteBudgets.requester(fields, topic), gone, task)
                     : task.run();

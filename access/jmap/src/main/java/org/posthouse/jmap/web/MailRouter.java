@@ -15,6 +15,7 @@ import org.posthouse.http.HttpServer;
 import org.posthouse.http.Problem;
 import org.posthouse.jmap.protocol.RequestException;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.wire.Actor;
 import org.posthouse.wire.budget.Budget;
 import org.posthouse.wire.budget.BudgetException;
 import org.posthouse.wire.budget.RequestGate;
@@ -71,8 +72,10 @@ public final class MailRouter {
                     DavRoute.serves(request) ? "dav" : "jmap");
             gate.serve(who, () -> !visit.arrival().stands().getAsBoolean(), () -> {
                 Budget.report(visit.length());
-                running.serve(route, visit);
-                return visit;
+                return actor(visit, who).run(() -> {
+                    running.serve(route, visit);
+                    return visit;
+                });
             });
         } catch (BudgetException e) {
             refuse(request, response, Problem.of(e), e.reason() == BudgetException.Reason.ABANDONED);
@@ -88,6 +91,12 @@ public final class MailRouter {
         } catch (Problem problem) {
             refuse(request, response, problem, problem.status() == OwnerLogins.NOT_HERE);
         }
+    }
+
+    private static Actor actor(MailVisit visit, Requester who) {
+        String protocol = visit.caller().byCookie() ? "webmail" : who.protocol();
+        return new Actor(
+                who.user(), protocol, who.client(), visit.header("User-Agent").orElse(""));
     }
 
     private static Problem problem(StoreException e) {

@@ -2,6 +2,7 @@ package org.posthouse.delivery.intake;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,6 +17,7 @@ import org.posthouse.jobs.Background;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.wire.Actor;
 import org.posthouse.wire.budget.BudgetException;
 import org.posthouse.wire.budget.RequestGate;
 import org.posthouse.wire.budget.Requester;
@@ -134,7 +136,8 @@ public final class DeliveryRunner {
             return gate.serve(
                     requester(head.attributes()),
                     () -> !queued && own.abandoned(),
-                    () -> crashes.run(work, delivery::get));
+                    // What a recipient's rules do is not the sender's activity.
+                    () -> Actor.runAs(Optional.empty(), () -> crashes.run(work, delivery::get)));
         } catch (BudgetException e) {
             return e.reason() == BudgetException.Reason.ABANDONED
                     ? new Outcome.Retry(e.getMessage())

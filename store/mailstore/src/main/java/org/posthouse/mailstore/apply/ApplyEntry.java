@@ -118,6 +118,7 @@ public final class ApplyEntry {
     }
 
     private static byte[] act(Work work, Entry.Act act) {
+        work.actor = act.actor();
         CommandId command = act.command();
         if (command.session().equals(CommandId.NONE.session())) {
             return ApplyResult.result(perform(work, act.action()));

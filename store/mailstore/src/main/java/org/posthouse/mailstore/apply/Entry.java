@@ -2,6 +2,7 @@ package org.posthouse.mailstore.apply;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 import org.posthouse.mailstore.Action;
@@ -12,6 +13,7 @@ import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.ByteWriter;
 import org.posthouse.mailstore.index.Hashes;
 import org.posthouse.mailstore.index.Meta;
+import org.posthouse.wire.Actor;
 
 /// One entry of a storage group's log. A version byte, the kind, the leader's time; all kinds but `Open`, `Close`
 /// and `Recovered` carry the epoch under which they were proposed, and apply refuses any other than the current one.
@@ -60,7 +62,9 @@ public sealed interface Entry {
     /// One user action.
     ///
     /// @param requestHash of what the client asked ([ActionCodec])
-    record Act(long timeMillis, Epoch epoch, CommandId command, Action<?> action, long requestHash) implements Entry {}
+    record Act(
+            long timeMillis, Epoch epoch, CommandId command, Optional<Actor> actor, Action<?> action, long requestHash)
+            implements Entry {}
 
     /// Drops what is old enough.
     ///
@@ -106,9 +110,16 @@ public sealed interface Entry {
 
     /// The bytes of an action's entry.
     static byte[] encodeAct(long timeMillis, Epoch epoch, CommandId command, Action<?> action) {
+        return encodeAct(timeMillis, epoch, command, Optional.empty(), action);
+    }
+
+    /// An entry with an actor is of a kind of its own, from [Meta#LEVEL_OF_ACTIVITY] on.
+    static byte[] encodeAct(long timeMillis, Epoch epoch, CommandId command, Optional<Actor> actor, Action<?> action) {
         ActionCodec.Encoded encoded = ActionCodec.encode(action);
-        int capacity = 96 + encoded.asked().length;
-        ByteWriter out = epoch(begin(capacity, 4, timeMillis), epoch);
+        int capacity = 192 + encoded.asked().length;
+        ByteWriter out = begin(capacity, actor.isEmpty() ? 4 : 10, timeMillis);
+        actor.ifPresent(out::actor);
+        epoch(out, epoch);
         boolean recorded = !command.session().equals(CommandId.NONE.session());
         out.flag(recorded);
         if (recorded) {
@@ -137,7 +148,7 @@ public sealed interface Entry {
                         .number(stage.offset)
                         .blob(stage.bytes)
                         .done();
-            case Act act -> encodeAct(act.timeMillis, act.epoch, act.command, act.action);
+            case Act act -> encodeAct(act.timeMillis, act.epoch, act.command, act.actor, act.action);
             case Expire expire -> {
                 ByteWriter out = epoch(begin(64, 5, expire.timeMillis), expire.epoch)
                         .number(expire.elapsedMillis)
@@ -173,12 +184,13 @@ public sealed interface Entry {
             case 1 -> new Open(time, in.text(), in.number());
             case 2 -> new Close(time, in.number());
             case 3 -> new Stage(time, epoch(in), in.fixed64(), in.number(), in.blob());
-            case 4 -> act(time, in);
+            case 4 -> act(time, Optional.empty(), in);
             case 5 -> expire(time, in);
             case 6 -> new Open(time, in.text(), in.number(), in.number());
             case 7 -> new Recovered(time, 0);
             case 8 -> new Raise(time, epoch(in), in.smallNumber(), in.atEnd() ? 0 : in.smallNumber());
             case 9 -> new Recovered(time, in.smallNumber());
+            case 10 -> act(time, Optional.of(in.actor()), in);
             default -> throw new IllegalArgumentException("unknown log entry type " + kind);
         };
     }
@@ -195,13 +207,14 @@ public sealed interface Entry {
         return new Epoch(in.number(), in.number());
     }
 
-    private static Act act(long time, ByteReader in) {
+    private static Act act(long time, Optional<Actor> actor, ByteReader in) {
         Epoch epoch = epoch(in);
         CommandId command = CommandId.NONE;
         if (in.flag()) {
             command = new CommandId(new UUID(in.fixed64(), in.fixed64()), in.number(), in.number());
         }
         byte[] asked = in.blob();
-        return new Act(time, epoch, command, ActionCodec.decode(asked, in), Hashes.of(asked, 0, asked.length, 0));
+        return new Act(
+                time, epoch, command, actor, ActionCodec.decode(asked, in), Hashes.of(asked, 0, asked.length, 0));
     }
 }

@@ -29,6 +29,7 @@ import org.posthouse.mailstore.index.Rows;
 import org.posthouse.mailstore.segments.BodyFrame;
 import org.posthouse.mailstore.segments.Segments;
 import org.posthouse.mailstore.views.ViewChange;
+import org.posthouse.wire.Actor;
 
 /// One log entry while it is applied: the rows it changes, and what the classes that carry out actions share. It
 /// is dropped whole if the entry is refused.
@@ -39,6 +40,9 @@ public final class Work {
     final long entryIndex;
     final FlagPages flags;
     final MarkPages marks;
+
+    /// Who makes the entry's action, by their stored name.
+    Optional<Actor> actor = Optional.empty();
 
     private final Segments segments;
     private final LongPredicate viewed;

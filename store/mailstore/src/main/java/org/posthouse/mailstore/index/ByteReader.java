@@ -4,6 +4,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.posthouse.mail.UidSet;
+import org.posthouse.wire.Actor;
 
 /// Reads what [ByteWriter] wrote. Every length is checked against what is left before anything is allocated.
 public final class ByteReader {
@@ -91,6 +92,10 @@ public final class ByteReader {
             throw new BufferUnderflowException();
         }
         return count;
+    }
+
+    public Actor actor() {
+        return new Actor(text(), text(), text(), text());
     }
 
     public boolean atEnd() {

@@ -3,6 +3,7 @@ package org.posthouse.mailstore.index;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.posthouse.mail.UidSet;
+import org.posthouse.wire.Actor;
 
 /// Builds rows, entries and answers: varints (seven bits a byte, least first), fixed big-endian numbers, and
 /// byte strings behind their length. [ByteReader] reads it back.
@@ -86,6 +87,10 @@ public final class ByteWriter {
             last = set.last(i);
         }
         return this;
+    }
+
+    public ByteWriter actor(Actor actor) {
+        return text(actor.user()).text(actor.protocol()).text(actor.address()).text(actor.device());
     }
 
     public int length() {

@@ -11,7 +11,7 @@ public final class Meta {
     /// The same with [#level] at its end.
     static final int FORMAT_WITH_LEVEL = 4;
     /// The highest level that this release can apply by.
-    public static final int LEVEL = 12;
+    public static final int LEVEL = 13;
     /// From here on there is room for 250 keywords, those that no message has are free again, no mail is refused for
     /// one, names of mailboxes may have wildcards, and users begin with more than INBOX.
     public static final int LEVEL_OF_KEYWORDS = 2;
@@ -63,6 +63,9 @@ public final class Meta {
     /// From this level on, the transport queue recognises a repeat for each recipient, and the record of mail that
     /// a user's rules have sent moves with the user.
     public static final int LEVEL_OF_QUEUED_RECIPIENTS = 12;
+
+    /// From this level on, entries name their actor, and each user has a history of what logins have changed.
+    public static final int LEVEL_OF_ACTIVITY = 13;
 
     /// Set in the stored level from [#LEVEL_OF_COMPRESSION] on. Earlier releases ignore an unknown level and discard an
     /// index of an unknown format, but fail to open one whose level overflows an int.
