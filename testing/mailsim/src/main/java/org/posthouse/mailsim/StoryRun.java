@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.posthouse.mailsim.cluster.Retrying;
 import org.posthouse.mailsim.cluster.RunTrace;
@@ -22,6 +23,7 @@ import org.posthouse.services.machine.ClusterFolder;
 /// Plays one story. Steps begin in order, and overlap as far as their [Turn] allows.
 final class StoryRun {
     private static final int ALL_TURNS = 1_000;
+    private static final int WAITS_MAX = 100;
 
     private final MailStory story;
     private final SeededScheduler scheduler;
@@ -73,7 +75,7 @@ final class StoryRun {
                         case FIRST, ALONE, DISASTER -> ALL_TURNS;
                     };
             Retrying.pause(Duration.ofMillis(step.pauseMillis()));
-            turns.acquire(needed);
+            awaitTurn(step, needed);
             begun.add(scheduler.process().start("step " + step.number(), () -> {
                 play(scene, step);
                 turns.release(needed);
@@ -84,6 +86,16 @@ final class StoryRun {
         }
         trace.add("== the final check");
         new Inspector(scene).checkAtEnd();
+    }
+
+    /// Waits are counted and not added up, since steps skip days.
+    private void awaitTurn(StoryStep step, int needed) throws InterruptedException {
+        for (int waits = 0; !turns.tryAcquire(needed, 10, TimeUnit.SECONDS); waits++) {
+            if (waits == WAITS_MAX) {
+                throw new BrokenPromise(
+                        BrokenPromise.Promise.WORK_FINISHES, "a step before " + step.number() + " never ends");
+            }
+        }
     }
 
     private void play(SimScene scene, StoryStep step) {

@@ -51,7 +51,8 @@ final class MovingSteps {
         String server = scene.server(step.word(0));
         scene.emptied.add(server);
         try {
-            scene.operator.attempt("group empty " + server);
+            // A move ends only once the last node has the mail, which a stalled log prevents until the recovery.
+            scene.operator.attempt("group empty " + server + (scene.atRisk() ? " --no-wait" : ""));
         } catch (IOException _) {
             // A user may be moving already, or no other server takes users.
         }
