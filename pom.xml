@@ -48,6 +48,7 @@
     <module>access/dav</module>
     <module>flow/delivery</module>
     <module>flow/scheduling</module>
+    <module>flow/undo</module>
     <module>access/smtp</module>
     <module>access/nntp</module>
     <module>access/jmap</module>
@@ -177,6 +178,7 @@
       <dependency><groupId>org.posthouse</groupId><artifactId>compliance</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>calendars</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>scheduling</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.posthouse</groupId><artifactId>undo</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>dav</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>nntp</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>jmap</artifactId><version>${project.version}</version></dependency>

@@ -12,6 +12,7 @@
     <dependency><groupId>org.posthouse</groupId><artifactId>sharing</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>services</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>scheduling</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>undo</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>

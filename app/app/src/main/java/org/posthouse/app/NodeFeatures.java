@@ -44,6 +44,7 @@ import org.posthouse.feature.secrets.Secrets;
 import org.posthouse.http.WebAccess;
 import org.posthouse.imap.ImapSettings;
 import org.posthouse.imap.ImapType;
+import org.posthouse.jmap.sending.Identities;
 import org.posthouse.jmap.web.WebSending;
 import org.posthouse.jmap.web.WebType;
 import org.posthouse.link.LinkServices;
@@ -93,6 +94,7 @@ import org.posthouse.transport.node.NodeWays;
 import org.posthouse.transport.node.TransportType;
 import org.posthouse.transport.signing.DkimKeys;
 import org.posthouse.transport.signing.SigningKeys;
+import org.posthouse.undo.UndoFeature;
 import org.posthouse.webmail.Webmail;
 import org.posthouse.wire.TlsIdentity;
 
@@ -234,6 +236,7 @@ final class NodeFeatures {
 
     private void addAdministration(PeerIdentity identity) throws IOException {
         features.add(new ComplianceFeature(node, imap::texts));
+        features.add(new UndoFeature(node, Identities.KIND));
         features.addLate(new BackupFeature(node, secrets, keyFiles::allKeys, keyFiles::keep));
         features.addLate(new ProbeCall(node, setup, listen, egress, signing));
         features.addLate(new UpgradeService(node, () -> agent().formatHold()));

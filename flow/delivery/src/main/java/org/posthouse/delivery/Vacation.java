@@ -53,6 +53,14 @@ public record Vacation(
         }
     }
 
+    /// Brings back earlier settings, as a new version.
+    public static void restore(MailStore store, String user, Optional<Vacation> earlier) {
+        Vacation old = earlier.orElse(NONE);
+        long version = of(store, user).version + 1;
+        KIND.in(store, user)
+                .put("", new Vacation(version, old.enabled, old.from, old.to, old.subject, old.text, old.html));
+    }
+
     private static Vacation parse(String memo) {
         List<Optional<String>> words = Stream.of(memo.split(" ", -1))
                 .map(word -> Optional.of(word)

@@ -209,7 +209,7 @@ final class StoreNames {
                 new Action.Import(storedSurely(a.user()), a.folder(), a.pieces(), a.messages(), a.memos());
             case Action.Replace a -> new Action.Replace(a.mailboxId(), a.uid(), append(a.with()));
             case Action.Create a -> new Action.Create(storedSurely(a.user()), a.name(), a.specialUse());
-            case Action.Delete a -> new Action.Delete(stored(a.user()), a.name());
+            case Action.Delete a -> new Action.Delete(stored(a.user()), a.name(), a.onlyIfEmpty());
             case Action.Undelete a ->
                 new Action.Undelete(stored(a.user()), a.deletion(), a.uids(), a.into(), a.quotaBytes());
             case Action.Rename a -> new Action.Rename(stored(a.user()), a.from(), a.to());

@@ -17,12 +17,12 @@ import org.posthouse.mailstore.records.VersionedKind;
 /// way, and is not restored.
 public final class CalendarRecords {
     /// By [CollectionId#key]. A default collection has none until it is changed.
-    static final RecordKind<CollectionSettings> COLLECTIONS = RecordKind.<CollectionSettings>ofUser(
+    public static final RecordKind<CollectionSettings> COLLECTIONS = RecordKind.<CollectionSettings>ofUser(
                     "dav/collection/", RecordCodec.json(CollectionSettings.class), RecordLifetime.PERMANENT)
             .limit(UserCollections.SETTINGS_CHARS_MAX);
 
     /// By the collection's key and the item's name.
-    static final VersionedKind<StoredItem> ITEMS =
+    public static final VersionedKind<StoredItem> ITEMS =
             new VersionedKind<>("dav-item/", StoredItem.class, UserCollections.ITEMS_MAX, 2 * StoredItem.BYTES_MAX);
 
     /// Under the empty key.

@@ -137,8 +137,14 @@ public record DeletedItems(UserCollections owner) {
                 .map(row -> lost(row.getKey(), row.getValue()));
     }
 
+    /// Returns an event's summary or a contact's name.
+    public static String title(CollectionId collection, StoredItem item) {
+        boolean card = collection.type() == CollectionId.Type.ADDRESS_BOOK;
+        return DeletionWriter.field(DeletionWriter.mainPart(item.text(), card), card ? "FN" : "SUMMARY");
+    }
+
     /// Also of a collection that was deleted.
-    String folder(CollectionId id) {
+    public String folder(CollectionId id) {
         return owner.find(id)
                 .map(StoredCollection::folder)
                 .or(() -> owner.records(OF_COLLECTION)

@@ -86,7 +86,7 @@ final class DeletionWriter {
         }
     }
 
-    private static Optional<VComponent> mainPart(String text, boolean card) {
+    static Optional<VComponent> mainPart(String text, boolean card) {
         try {
             return card
                     ? Optional.of(ContactCards.parse(text))
@@ -96,7 +96,7 @@ final class DeletionWriter {
         }
     }
 
-    private static String field(Optional<VComponent> part, String name) {
+    static String field(Optional<VComponent> part, String name) {
         String text =
                 part.flatMap(each -> each.first(name)).map(VProperty::text).orElse("");
         return text.substring(0, Math.min(text.length(), FIELD_CHARS_MAX));

@@ -379,7 +379,13 @@ public sealed interface Action<R> {
     record Created(long mailboxId, long uidValidity) {}
 
     /// DELETE. INBOX is `REFUSED`, a mailbox with children `HAS_CHILDREN`.
-    record Delete(String user, String name) implements OfMailboxes<Done> {}
+    ///
+    /// @param onlyIfEmpty whether a mailbox with messages or children is left alone; from store level 13 on
+    record Delete(String user, String name, boolean onlyIfEmpty) implements OfMailboxes<Done> {
+        public Delete(String user, String name) {
+            this(user, name, false);
+        }
+    }
 
     /// RENAME with children; of INBOX it moves the messages (RFC 3501 section 6.3.5).
     record Rename(String user, String from, String to) implements OfMailboxes<Done> {}

@@ -62,7 +62,8 @@ record ActionRouter(ClusterStore store) {
         return switch (action) {
             case Action.Create a ->
                 named(a.user(), a.name(), name -> new Action.Create(a.user(), name, a.specialUse()));
-            case Action.Delete a -> named(a.user(), a.name(), name -> new Action.Delete(a.user(), name));
+            case Action.Delete a ->
+                named(a.user(), a.name(), name -> new Action.Delete(a.user(), name, a.onlyIfEmpty()));
             case Action.Rename a -> rename(a);
             case Action.SetAcl a ->
                 at(a.mailboxId(), id -> new Action.SetAcl(id, a.identifier(), a.change(), a.rights()));

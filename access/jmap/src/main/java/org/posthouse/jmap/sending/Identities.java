@@ -20,7 +20,7 @@ public final class Identities {
     public static final List<String> PROPERTIES =
             List.of("id", "name", "email", "replyTo", "bcc", "textSignature", "htmlSignature", "mayDelete");
 
-    private static final VersionedKind<ObjectNode> KIND =
+    public static final VersionedKind<ObjectNode> KIND =
             new VersionedKind<>("jmap/identity/", ObjectNode.class, 1000, 1 << 20);
 
     private final VersionedRecords<ObjectNode> records;

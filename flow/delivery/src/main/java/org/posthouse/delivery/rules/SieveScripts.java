@@ -36,10 +36,10 @@ public final class SieveScripts {
 
     private static final int ATTEMPTS_MAX = 20;
 
-    static final VersionedKind<Stored> KIND = new VersionedKind<>("sieve/", Stored.class, SCRIPTS_MAX, 2048);
+    public static final VersionedKind<Stored> KIND = new VersionedKind<>("sieve/", Stored.class, SCRIPTS_MAX, 2048);
 
     /// By id. The first character keeps an empty script from removing its record.
-    static final RecordKind<byte[]> SOURCES = RecordKind.ofUser(
+    public static final RecordKind<byte[]> SOURCES = RecordKind.ofUser(
             "sieve-source/",
             new RecordCodec<>(bytes -> "=" + Base64.getEncoder().encodeToString(bytes), text -> Base64.getDecoder()
                     .decode(text.substring(1))),
@@ -195,6 +195,16 @@ public final class SieveScripts {
         requireSpace(name, source.length);
         check(name, source);
         String id = named(name).map(Script::id).orElse("S" + Long.toHexString(Math.max(state() + 1, millis)));
+        return store(id, name, source, millis);
+    }
+
+    /// Brings back an earlier version of a script, under the id that it had.
+    public Script restore(String id, String name, byte[] source, long millis) {
+        requireSpace(find(id).map(Script::name).orElse(id), source.length);
+        return store(id, name, source, millis);
+    }
+
+    private Script store(String id, String name, byte[] source, long millis) {
         pending.putAll(SOURCES.putting(id, source));
         pendingSources.put(id, source);
         return write(id, new Stored(name, source.length, digest(source)), millis);

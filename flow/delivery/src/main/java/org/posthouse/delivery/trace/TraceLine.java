@@ -116,6 +116,13 @@ public record TraceLine(
                         .anyMatch(address -> term.startsWith("@") ? address.endsWith(term) : address.equals(term));
     }
 
+    /// Returns the client's address, if this step accepted a message from that user's login.
+    public Optional<String> submittedBy(String user) {
+        return event.equals("accepted") && text.endsWith(LOGIN + user)
+                ? Optional.of(text.split(" ", 3)[1])
+                : Optional.empty();
+    }
+
     /// Whether its envelope has an address in an `@domain`. Anybody can write any From.
     boolean envelopeIn(String domain) {
         return Stream.concat(Stream.of(sender), recipients.stream())

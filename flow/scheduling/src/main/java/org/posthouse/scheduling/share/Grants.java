@@ -29,7 +29,7 @@ public record Grants(SortedMap<String, CalendarAccess> readers, String secret) {
 
     public static final int READERS_MAX = 1000;
 
-    private static final Grants NONE = new Grants(Collections.emptySortedMap(), "");
+    public static final Grants NONE = new Grants(Collections.emptySortedMap(), "");
     public static final RecordKind<Grants> KIND =
             RecordKind.ofUser("dav/grants/", RecordCodec.json(Grants.class), RecordLifetime.PERMANENT);
 

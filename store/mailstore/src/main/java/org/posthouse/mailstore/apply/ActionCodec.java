@@ -105,6 +105,7 @@ public final class ActionCodec {
     private static final int RESTORE = 50;
     private static final int AS_READER = 60;
     private static final int UPDATE_QUEUE = 70;
+    private static final int DELETE_IF_EMPTY = 80;
 
     private ActionCodec() {}
 
@@ -169,7 +170,10 @@ public final class ActionCodec {
             case Action.Purge purge -> DeletionActions.encode(purge, asked.octet(PURGE));
             case Create create ->
                 asked.octet(CREATE).text(create.user()).text(create.name()).text(create.specialUse());
-            case Delete delete -> asked.octet(DELETE).text(delete.user()).text(delete.name());
+            case Delete delete ->
+                asked.octet(delete.onlyIfEmpty() ? DELETE_IF_EMPTY : DELETE)
+                        .text(delete.user())
+                        .text(delete.name());
             case Rename rename ->
                 asked.octet(RENAME).text(rename.user()).text(rename.from()).text(rename.to());
             case Subscribe to ->
@@ -445,6 +449,7 @@ public final class ActionCodec {
             case PURGE -> DeletionActions.decodePurge(asked);
             case CREATE -> new Create(asked.text(), asked.text(), asked.text());
             case DELETE -> new Delete(asked.text(), asked.text());
+            case DELETE_IF_EMPTY -> new Delete(asked.text(), asked.text(), true);
             case RENAME -> new Rename(asked.text(), asked.text(), asked.text());
             case SUBSCRIBE -> new Subscribe(asked.text(), asked.text(), asked.flag());
             case SET_ACL -> new SetAcl(asked.number(), asked.text(), change(asked.octet()), rights(asked));

@@ -121,15 +121,19 @@ public final class ApplyEntry {
         work.actor = act.actor();
         CommandId command = act.command();
         if (command.session().equals(CommandId.NONE.session())) {
-            return ApplyResult.result(perform(work, act.action()));
+            return answer(work, act.action());
         }
         byte[] recorded = SessionRecords.recorded(work, command, act.requestHash());
         if (recorded != null) {
             return recorded;
         }
-        byte[] answer = ApplyResult.result(perform(work, act.action()));
+        byte[] answer = answer(work, act.action());
         SessionRecords.record(work, command, act.requestHash(), answer);
         return answer;
+    }
+
+    private static byte[] answer(Work work, Action<?> action) {
+        return ApplyResult.result(ActivityRecorder.record(work, action, () -> perform(work, action)));
     }
 
     private static Object perform(Work work, Action<?> action) {

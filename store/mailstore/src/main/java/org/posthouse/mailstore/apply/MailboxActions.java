@@ -135,7 +135,11 @@ final class MailboxActions {
         }
         ensureUser(work, action.user());
         MailboxRow mailbox = existing(work, action.user(), name);
-        if (work.index.any(Keys.named(Keys.NAME, action.user(), name + "/"))) {
+        boolean hasChildren = work.index.any(Keys.named(Keys.NAME, action.user(), name + "/"));
+        if (action.onlyIfEmpty() && (hasChildren || mailbox.messages > 0)) {
+            return new Done();
+        }
+        if (hasChildren) {
             throw new StoreException(Kind.HAS_CHILDREN, "the mailbox has children");
         }
         HoldActions.preserveAll(work, mailbox);

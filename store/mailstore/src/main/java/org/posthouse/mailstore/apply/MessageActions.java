@@ -284,7 +284,13 @@ final class MessageActions {
         HoldActions.preserve(work, from, UidSet.of(action.uid()));
         Appended appended = append(work, action.with());
         Source source = sources.getFirst();
-        work.expunge(from, source.uid, source.key, source.value, source.row);
+        boolean draft = (work.flagWord(from, source.uid).first() & Flags.DRAFT) != 0;
+        // Keeping each version of a draft would push real mail out of what `undelete` has room for.
+        if (draft || work.meta.level < Meta.LEVEL_OF_ACTIVITY) {
+            work.expunge(from, source.uid, source.key, source.value, source.row);
+        } else {
+            DeletionActions.expunge(work, from, UidSet.of(source.uid));
+        }
         return appended;
     }
 

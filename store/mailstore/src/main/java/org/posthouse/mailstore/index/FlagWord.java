@@ -1,8 +1,10 @@
 package org.posthouse.mailstore.index;
 
+import java.util.function.IntConsumer;
 /// The flags of one message: five system flags, then a bit for each keyword by its place in the mailbox' table. The
 /// first 63 bits are all that most mailboxes ever need; in the index the others are there only where one of them is
 /// set.
+
 public record FlagWord(long first, long second, long third, long fourth) {
     public static final int BITS = 63 + 3 * Long.SIZE;
     public static final FlagWord NONE = new FlagWord(0, 0, 0, 0);
@@ -43,6 +45,20 @@ public record FlagWord(long first, long second, long third, long fourth) {
     /// Whether the first 63 bits are not all.
     public boolean wide() {
         return (second | third | fourth) != 0;
+    }
+
+    /// Visits the places of the bits that are set, in order.
+    public void forEachBit(IntConsumer visitor) {
+        visit(first, 0, visitor);
+        visit(second, FIRST_BITS, visitor);
+        visit(third, FIRST_BITS + Long.SIZE, visitor);
+        visit(fourth, FIRST_BITS + 2 * Long.SIZE, visitor);
+    }
+
+    private static void visit(long bits, int base, IntConsumer visitor) {
+        for (long left = bits; left != 0; left &= left - 1) {
+            visitor.accept(base + Long.numberOfTrailingZeros(left));
+        }
     }
 
     boolean has(int place) {

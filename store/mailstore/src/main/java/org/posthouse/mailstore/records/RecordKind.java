@@ -2,6 +2,7 @@ package org.posthouse.mailstore.records;
 
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.posthouse.mailstore.MailStore;
@@ -108,6 +109,11 @@ public final class RecordKind<T> {
             }
         });
         return all;
+    }
+
+    /// The record that a stored text holds; empty for `""`.
+    public Optional<T> parse(String text) {
+        return text.isEmpty() ? Optional.empty() : Optional.of(codec.decoder().apply(text));
     }
 
     /// The stored key, for actions that write the record themselves.

@@ -45,6 +45,11 @@ public final class VersionedKind<T> {
         return store.memos().get(store.memos().tableOf(user), rows.storedKey(key));
     }
 
+    /// The record that a stored text holds, unless it is removed.
+    public Optional<T> parse(String text) {
+        return rows.parse(text).map(VersionedRecords.Row::value);
+    }
+
     /// One record, outside any transaction.
     public Optional<T> find(MailStore store, String user, String key) {
         return findInTable(store, store.memos().tableOf(user), key);

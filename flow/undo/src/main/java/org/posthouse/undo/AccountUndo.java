@@ -1,0 +1,109 @@
+package org.posthouse.undo;
+
+import java.util.random.RandomGenerator;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.UserData;
+import org.posthouse.mailstore.activity.AccountChange;
+import org.posthouse.mailstore.activity.ActivityLog;
+import org.posthouse.mailstore.records.VersionedKind;
+import org.posthouse.undo.Trail.By;
+import org.posthouse.undo.UndoReport.Tally;
+import org.posthouse.wire.Actor;
+import org.posthouse.wire.budget.Budget;
+
+/// Takes back what some logins did to an account. Its own changes go into the history like any others, and it
+/// reads on before each step. So it keeps no progress, and a repeat does only what is left.
+final class AccountUndo {
+    private static final String PROTOCOL = "undo";
+    private static final int ATTEMPTS_MAX = 10;
+
+    private final OwnedAccount account;
+    private final UndoFeature.Order order;
+    private final FolderTrails folders = new FolderTrails();
+    private final MessageTrails messages = new MessageTrails(folders);
+    private final RecordTrails records;
+    private final RuleUndo rules;
+    private String nextKey;
+    private MessageUndo mail;
+    private FolderUndo tree;
+
+    AccountUndo(OwnedAccount account, UndoFeature.Order order, VersionedKind<?> identities) {
+        this.account = account;
+        this.order = order;
+        this.records = new RecordTrails(account);
+        this.rules = new RuleUndo(account, records, identities);
+        this.nextKey = order.which().firstKey();
+    }
+
+    UndoReport run(RandomGenerator random) {
+        plan();
+        CalendarUndo calendars = new CalendarUndo(account, records);
+        Tally changes = new Tally(order.subjects());
+        Tally conflicts = new Tally(order.subjects());
+        mail.describe(tree, changes, conflicts);
+        tree.describe(changes, conflicts);
+        calendars.describe(changes, conflicts);
+        rules.describe(changes, conflicts);
+        account.requireHere();
+        UndoReport report = new UndoReport(changes.list(), conflicts.list());
+        return !order.carryOut()
+                ? report
+                : new Actor(account.address(), PROTOCOL, "", "").run(() -> {
+                    carryOut(calendars, random);
+                    return report;
+                });
+    }
+
+    /// Rules go first, so that they divert no more mail. Grants are put right before any mail returns to a folder.
+    private void carryOut(CalendarUndo calendars, RandomGenerator random) {
+        long quota = order.ignoreQuota() ? 0 : account.user().quotaBytes();
+        rules.carryOut();
+        tree.build();
+        plan();
+        tree.restoreAccess();
+        long recordBytes = account.records(UserData.RECORD_BYTES).get("").orElse(0L);
+        mail.restore(tree, quota == 0 ? 0 : Math.max(1, quota - recordBytes));
+        plan();
+        mail.flagAndMove(tree);
+        tree.deleteSurplus();
+        calendars.carryOut(quota, random);
+    }
+
+    private void plan() {
+        // A plan holds only if the store that it saw is the one that the history describes.
+        for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+            account.requireHere();
+            account.records(ActivityLog.ENTRIES).entries(nextKey).forEach(row -> {
+                Budget.count(500);
+                nextKey = row.getKey() + "\0";
+                follow(row.getKey(), row.getValue());
+            });
+            mail = new MessageUndo(account, messages, order.tookFromOthers());
+            tree = new FolderUndo(account, folders, mail);
+            if (account.records(ActivityLog.ENTRIES).read("", nextKey, 1).isEmpty()) {
+                account.requireHere();
+                return;
+            }
+        }
+        throw new StoreException(
+                StoreException.Kind.OVERLOADED, "the account keeps changing; stop the device, or lock the user");
+    }
+
+    private void follow(String key, ActivityLog.Logged entry) {
+        By by = entry.actor().protocol().equals(PROTOCOL) ? By.UNDO : By.OTHER;
+        if (entry.seconds() >= order.which().sinceSeconds() && order.which().has(entry.actor())) {
+            by = By.UNWANTED;
+        }
+        switch (entry.activity()) {
+            case AccountChange.Added change -> messages.added(change, by);
+            case AccountChange.Transferred change -> messages.transferred(change, by);
+            case AccountChange.Removed change -> messages.removed(change, by);
+            case AccountChange.Flagged change -> messages.flagged(change, by);
+            case AccountChange.FolderChanged change -> folders.changed(change, by);
+            case AccountChange.Granted change -> folders.granted(change, by);
+            case AccountChange.Subscribed change -> folders.subscribed(change, by);
+            case AccountChange.Annotated change -> folders.of(change.folder()).annotated |= by == By.UNWANTED;
+            case AccountChange.RecordChanged change -> records.changed(key, change, by);
+        }
+    }
+}

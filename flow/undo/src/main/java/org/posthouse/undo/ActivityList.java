@@ -1,0 +1,141 @@
+package org.posthouse.undo;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.posthouse.mailstore.activity.ActivityLog;
+import org.posthouse.wire.Actor;
+import org.posthouse.wire.budget.Budget;
+
+/// What logins have done in an account, the latest first.
+public record ActivityList(List<LoginSummary> logins, List<Deed> changes) {
+    public static final int CHANGES_MAX = 1000;
+    private static final int LOGINS_MAX = 1000;
+
+    /// @param user who logged in: the account's user, or somebody with whom they share
+    /// @param address `""` for the logins of others
+    /// @param counts by verb, of messages, folders and other things
+    public record LoginSummary(
+            String id,
+            String user,
+            String protocol,
+            String address,
+            String device,
+            long firstSeconds,
+            long lastSeconds,
+            SortedMap<String, Long> counts) {
+        public String countsInWords() {
+            return counts.entrySet().stream()
+                    .map(each -> each.getValue() + " " + each.getKey())
+                    .collect(Collectors.joining(", "));
+        }
+
+        private LoginSummary plus(LoginSummary more) {
+            SortedMap<String, Long> sums = new TreeMap<>(counts);
+            more.counts.forEach((verb, count) -> sums.merge(verb, count, Long::sum));
+            return new LoginSummary(
+                    id,
+                    user,
+                    protocol,
+                    address,
+                    device,
+                    Math.min(firstSeconds, more.firstSeconds),
+                    Math.max(lastSeconds, more.lastSeconds),
+                    sums);
+        }
+    }
+
+    public record Deed(long seconds, String login, String text) {}
+
+    /// Gathers a list from several sources.
+    public static final class Collector {
+        private final LoginSelection which;
+        private final int changesMax;
+        private final Map<String, LoginSummary> logins = new LinkedHashMap<>();
+        private final List<Deed> changes = new ArrayList<>();
+
+        /// @param which without logins, all are listed
+        public Collector(LoginSelection which, int changesMax) {
+            this.which = which;
+            this.changesMax = changesMax;
+        }
+
+        /// @param actor as the store names it
+        /// @param shown as the reader may see it
+        /// @param count 0 if unknown
+        public void add(long seconds, Actor actor, Actor shown, String verb, long count, String what) {
+            if (seconds < which.sinceSeconds() || !(which.logins().isEmpty() || which.has(actor))) {
+                return;
+            }
+            String id = actor.loginId();
+            Budget.keep(logins.containsKey(id) ? 0 : 1000);
+            var login = new LoginSummary(
+                    id,
+                    shown.user(),
+                    shown.protocol(),
+                    shown.address(),
+                    shown.device(),
+                    seconds,
+                    seconds,
+                    new TreeMap<>(count == 0 ? Map.of() : Map.of(verb, count)));
+            addAll(new ActivityList(List.of(login), List.of(new Deed(seconds, id, verb + " " + what))));
+        }
+
+        public void addAll(ActivityList more) {
+            more.logins.forEach(login -> logins.merge(login.id, login, LoginSummary::plus));
+            changes.addAll(more.changes.reversed());
+            if (changes.size() > 2 * changesMax) {
+                trim();
+            }
+        }
+
+        private void trim() {
+            changes.sort(Comparator.comparingLong(Deed::seconds));
+            changes.subList(0, Math.max(0, changes.size() - changesMax)).clear();
+        }
+
+        public ActivityList list() {
+            trim();
+            var latest = Comparator.comparingLong(LoginSummary::lastSeconds).reversed();
+            return new ActivityList(
+                    logins.values().stream().sorted(latest).limit(LOGINS_MAX).toList(),
+                    List.copyOf(changes.reversed()));
+        }
+    }
+
+    static ActivityList read(OwnedAccount account, LoginSelection which, int changesMax) {
+        account.requireHere();
+        Collector found = new Collector(which, changesMax);
+        Map<Long, String> folders = new HashMap<>();
+        Map<String, String> addresses = new HashMap<>();
+        UnaryOperator<String> people = stored ->
+                addresses.computeIfAbsent(stored, _ -> account.grantee(stored).orElse("a removed user"));
+        account.records(ActivityLog.ENTRIES)
+                .entries(which.firstKey())
+                .map(Map.Entry::getValue)
+                .forEach(entry -> {
+                    Budget.count(1000);
+                    Actor actor = entry.actor();
+                    if (!actor.equals(ActivityLog.SERVER)) {
+                        Actor shown = actor.user().equals(account.user().storedAs())
+                                ? actor.withUser(account.address())
+                                : new Actor(people.apply(actor.user()), actor.protocol(), "", "");
+                        ActivityText.of(
+                                        entry.activity(),
+                                        number -> folders.computeIfAbsent(number, account::folderName),
+                                        people)
+                                .ifPresent(text -> found.add(
+                                        entry.seconds(), actor, shown, text.verb(), text.count(), text.what()));
+                    }
+                });
+        account.requireHere();
+        return found.list();
+    }
+}
