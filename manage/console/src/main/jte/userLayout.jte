@@ -1,6 +1,7 @@
 @import java.util.ArrayList
 @import java.util.List
 @import org.posthouse.cluster.directory.DirectoryImage.User
+@import org.posthouse.operations.store.ActivityOperations
 @import static org.posthouse.admin.Permission.SEARCH_MAIL
 @param PageFrame frame
 @param User user
@@ -10,6 +11,7 @@
 !{var tabs = new ArrayList<>(List.of("/people/user" + query, "Account", "/people/user/access" + query, user.team() ? "Members" : "Delegates",
     "/people/user/rules" + query, "Rules", "/people/user/senders" + query, "Senders"));}
 !{if (frame.may(SEARCH_MAIL)) tabs.addAll(List.of("/people/user/folders" + query, "Folders"));}
+!{if (frame.offers(ActivityOperations.ListActivity.class)) tabs.addAll(List.of("/people/user/activity" + query, "Activity"));}
 @template.layout(frame = frame, title = Text.address(user.address()), lead = user.displayName(), actions = actions, body = @`
   @template.part.tabs(frame.path() + query, tabs)
   ${body}

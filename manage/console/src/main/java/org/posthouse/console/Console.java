@@ -39,6 +39,7 @@ public record Console(
         MailPages.register(routes);
         TracePage.register(routes);
         new RulePages(cluster).register(routes);
+        new ActivityPages(cluster).register(routes);
         new SpamPages(cluster).register(routes);
         new FlowPages(cluster).register(routes);
         new MailSearchPages(cluster).register(routes);

@@ -61,7 +61,8 @@ final class Menu {
                     new Link("/my/programs", "Mail programs", Optional.empty()),
                     new Link("/my/forward", "Forwarding", Optional.empty()),
                     new Link("/my/quarantine", "Held mail", Optional.empty()),
-                    new Link("/my/deleted", "Deleted mail", Optional.empty())));
+                    new Link("/my/deleted", "Deleted mail", Optional.empty()),
+                    new Link("/my/activity", "Activity", Optional.empty())));
 
     private Menu() {}
 

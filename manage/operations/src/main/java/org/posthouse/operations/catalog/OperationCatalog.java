@@ -59,6 +59,7 @@ import org.posthouse.operations.people.UserFileOperations;
 import org.posthouse.operations.people.UserMoveOperations;
 import org.posthouse.operations.people.UserOperations;
 import org.posthouse.operations.settings.SettingsOperations;
+import org.posthouse.operations.store.ActivityOperations;
 import org.posthouse.operations.store.BackupOperations;
 import org.posthouse.operations.store.FolderMoveOperations;
 import org.posthouse.operations.store.FolderOperations;
@@ -139,6 +140,7 @@ public final class OperationCatalog {
             RetentionOperations.class,
             StoreScanOperations.class,
             UndeleteOperations.class,
+            ActivityOperations.class,
             // Support
             PlanOperations.class,
             ValidateOperations.class,
