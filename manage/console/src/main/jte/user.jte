@@ -31,11 +31,11 @@
     @template.action(frame = frame, operation = UserOperations.Disable.class, with = who, submit = "Disable",
         confirm = "Disable " + user.address() + (user.team() ? "? It then gets no mail." : "? They can then neither log in nor get mail."))
   @endif
-  @if(!user.team() && (user.enabled() || !user.takesMail()))
+  @if(!user.team() && (user.enabledButForLock() || !user.takesMail()))
     @template.action(frame = frame, operation = UserOperations.Disable.class, with = Map.of("address", user.address(), "accept-mail", "true"),
         submit = "Receive only", confirm = "Let " + user.address() + " get mail, but not log in?")
   @endif
-  @if(user.team() ? !user.takesMail() : !user.enabled())
+  @if(user.team() ? !user.takesMail() : !user.enabledButForLock())
     @template.action(frame = frame, operation = UserOperations.Enable.class, with = who, submit = "Enable")
   @endif
   @template.action(frame = frame, operation = UserOperations.Remove.class, with = who, submit = "Remove", look = "danger", then = "/people/removed",

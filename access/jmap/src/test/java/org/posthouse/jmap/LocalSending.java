@@ -62,7 +62,11 @@ public final class LocalSending {
         return new Sending(addresses::of, () -> Optional.of(submitter), address -> Optional.ofNullable(
                         directory.get().users().get(address))
                 .map(user -> new Sending.Profile(
-                        user.displayName(), user.formerly(), addresses.delegated(address), user.enabled()))
+                        user.displayName(),
+                        user.formerly(),
+                        addresses.delegated(address),
+                        user.enabled(),
+                        user.locked()))
                 .orElse(Sending.Profile.NONE));
     }
 

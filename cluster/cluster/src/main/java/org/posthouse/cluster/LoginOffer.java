@@ -26,7 +26,7 @@ public record LoginOffer(long version, boolean scram, boolean tokens, String dis
                                 .allMatch(each -> each.ldap().isEmpty())
                         && image.registry().table(MovingUsers.TABLE).isEmpty()
                         && image.directory().users().values().stream()
-                                .noneMatch(user -> user.enabled() && user.hasImportedHash()),
+                                .noneMatch(user -> user.enabledButForLock() && user.hasImportedHash()),
                 ProviderScopes.allProviders(image.directory())
                         .anyMatch(each -> each.oidc().isPresent()),
                 providers.oidc().map(OidcProvider::discovery).orElse(""));

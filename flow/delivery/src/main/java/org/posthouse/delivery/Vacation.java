@@ -39,13 +39,14 @@ public record Vacation(
         return KIND.in(store, user).get("").orElse(NONE);
     }
 
-    /// The one that answers mail. A team mailbox has none, since nobody could log in to end it.
+    /// The one that answers mail. A team mailbox or locked user has none, since nobody could log in to end it.
     public static Vacation inForce(DirectoryImage directory, MailStore store, String user) {
-        return directory.isTeam(directory.currentAddress(user)) ? NONE : of(store, user);
+        String address = directory.currentAddress(user);
+        return directory.isTeam(address) || directory.isLocked(address) ? NONE : of(store, user);
     }
 
     /// Switches a user's off. The record stays, or a restore would bring the old one back.
-    static void end(MailStore store, String user) {
+    public static void end(MailStore store, String user) {
         Vacation old = of(store, user);
         if (old.enabled) {
             KIND.in(store, user)

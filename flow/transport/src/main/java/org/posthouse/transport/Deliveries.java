@@ -6,9 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.flow.Connector;
+import org.posthouse.delivery.HourlyLimit;
 import org.posthouse.delivery.SentCopies;
 import org.posthouse.delivery.journal.JournalRules;
+import org.posthouse.directory.Redirect;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.CommandId;
@@ -37,6 +40,22 @@ final class Deliveries {
         var work = GuardedWork.of(
                 "delivery from the queue", "message " + message.deliveryId(), message.deliveryId(), domain);
         return crashes.run(work, () -> new Attempt(tools, BouncedOriginal.hide(message)).at(of(domain), expired));
+    }
+
+    /// Whether it is on its way outside from a locked user, or from such a user's rule.
+    boolean isLockedIn(Queued message, String domain) {
+        return message.attributes()
+                        .get(HourlyLimit.COUNTED_FOR)
+                        .or(() -> message.attributes().get(Attributes.ACCOUNT))
+                        .filter(account -> !account.isEmpty())
+                        .flatMap(tools.redirects()::user)
+                        .filter(User::locked)
+                        .isPresent()
+                && message.onward().stream()
+                        .filter(of(domain))
+                        .anyMatch(each -> !JournalRules.isArchive(each)
+                                && !Redirect.is(each.user())
+                                && !tools.redirects().isOurs(each.user()));
     }
 
     /// Gives up its recipients at a domain that has been silent all the time.

@@ -209,6 +209,8 @@ final class Scheduler implements AutoCloseable {
             Optional<Queued> message = current(key);
             if (message.isEmpty()) {
                 outcome = () -> schedule.drop(key);
+            } else if (deliveries.isLockedIn(message.get(), key.domain())) {
+                outcome = () -> schedule.failed(key, Told.here(451, "4.7.0", "the sender's account is locked"), now());
             } else {
                 Attempt.Result result = deliveries.attempt(
                         message.get(),

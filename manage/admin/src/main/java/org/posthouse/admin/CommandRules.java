@@ -85,6 +85,11 @@ public record CommandRules(Caller caller, ClusterImage image) {
                     false);
         }
 
+        /// The help desk hears of a break-in first, so it may lock.
+        static Needs locking(AddressingCommand.SetLocked command) {
+            return command.locked() ? password(command.address()).shuttingOut(true) : people(command.address());
+        }
+
         Needs shuttingOut(boolean does) {
             return new Needs(permission, accounts, named, does);
         }
@@ -108,6 +113,7 @@ public record CommandRules(Caller caller, ClusterImage image) {
                 Stream.concat(Stream.of(Needs.people(c.address())), lifting(image, c));
             case AddressingCommand.RenameUser c -> Stream.of(Needs.people(c.address()), Needs.people(c.to()));
             case AddressingCommand.SetDisplayName c -> Stream.of(Needs.people(c.address()));
+            case AddressingCommand.SetLocked c -> Stream.of(Needs.locking(c));
             case AddressingCommand.SetProfile c -> Stream.of(Needs.people(c.address()));
             case AddressingCommand.AddDomainAlias _ -> Stream.of(Needs.CLUSTER);
             case Command.SetQuota c -> Stream.of(Needs.people(c.address()));

@@ -122,8 +122,9 @@ final class StoreNames {
     /// A mailbox as services are shown it.
     Mailbox shown(Mailbox mailbox) {
         String user = shown(mailbox.user());
-        // A removed user's grants rest until the user is restored.
+        // A removed user's grants rest until the user is restored, and a locked user's until the lock is lifted.
         Acl acl = directory.get().removed().containsKey(mailbox.user())
+                        || directory.get().isLocked(user)
                 ? Acl.NONE
                 : teams.withMembers(user, shown(mailbox.acl()));
         if (user.equals(mailbox.user())

@@ -29,7 +29,7 @@ final class TeamRights {
         this.directory = directory;
     }
 
-    /// Rises whenever some team's members, or some domain's tenant, may have changed.
+    /// Rises whenever some team's members, some domain's tenant or some user's lock may have changed.
     long version() {
         return known().version;
     }
@@ -77,7 +77,8 @@ final class TeamRights {
                     DirectoryImage image = directory.get();
                     boolean unused = Stream.of(image, before.image)
                             .allMatch(each -> each.delegations().isEmpty()
-                                    && each.tenants().isEmpty());
+                                    && each.tenants().isEmpty()
+                                    && each.users().values().stream().noneMatch(DirectoryImage.User::locked));
                     return new Known(image, before.version + (unused ? 0 : 1), new ConcurrentHashMap<>());
                 });
     }

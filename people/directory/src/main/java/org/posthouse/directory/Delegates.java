@@ -67,6 +67,7 @@ public final class Delegates {
                     .flatMap(grantee -> byGrantee.getOrDefault(grantee, List.of()).stream())
                     .filter(access ->
                             !access.principal().equals(user) && !Tenants.apart(image, access.principal(), user))
+                    .filter(access -> !image.isLocked(access.principal()))
                     .forEach(access -> all.merge(access.principal(), access, Access::or));
             return Collections.unmodifiableSortedMap(all);
         }

@@ -19,6 +19,6 @@ public record PasswordCheck(String user, boolean accepted, String reason) {
                     case DISABLED -> LdapPasswords.DISABLED;
                     case MISSING -> "the LDAP search no longer finds the user";
                 };
-        return rejected(user.address(), reason);
+        return rejected(user.address(), user.locked() ? "the user is locked; see 'posthouse user unlock'" : reason);
     }
 }

@@ -15,6 +15,7 @@ import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.Alias;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.Forward;
+import org.posthouse.cluster.directory.ForwardPolicy;
 import org.posthouse.cluster.directory.MailingList;
 import org.posthouse.cluster.directory.Tenants;
 
@@ -169,7 +170,7 @@ final class Recipients {
 
     /// A forward outlasts its user's being disabled. Where it reaches nobody, the mailbox keeps the message.
     private boolean user(User user) {
-        Forward forward = image.forwards().get(user.address());
+        Forward forward = ForwardPolicy.inForce(image, user.address()).orElse(null);
         boolean forwarded = forward != null && forward(forward);
         if (user.takesMail() && (!forwarded || forward.keepCopy())) {
             users.put(user.address(), user);

@@ -18,6 +18,7 @@ import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.Alias;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.Forward;
+import org.posthouse.cluster.directory.ForwardPolicy;
 import org.posthouse.cluster.directory.MailingList;
 import org.posthouse.cluster.directory.MailingList.Posting;
 import org.posthouse.cluster.directory.MovingUsers;
@@ -124,7 +125,7 @@ public final class Redirects {
         String address = redirect.ofUser() ? image.currentAddress(redirect.address()) : redirect.address();
         return switch (redirect.kind()) {
             case FORWARD, COPY -> {
-                Forward forward = image.forwards().get(address);
+                Forward forward = ForwardPolicy.inForce(image, address).orElse(null);
                 yield new Expanded(
                         behind(
                                 image,

@@ -45,6 +45,7 @@ final class ScheduledRun {
 
     private static final Duration RETRIED_FOR = Duration.ofHours(4);
     private static final Duration PAUSE_MIN = Duration.ofSeconds(2);
+    private static final Duration PAUSE_WHILE_LOCKED = Duration.ofMinutes(1);
     private static final Answer OFFLINE = new Answer(451, "4.3.2", "SMTP is offline");
     private static final String REMOVED = "The message was removed from the server.";
     private static final Set<String> WITHDRAWN_TO = Set.of("trash", "drafts", "junk");
@@ -82,7 +83,10 @@ final class ScheduledRun {
                 mail.uploads.release(store, user, id);
             }
         }
-        return sends.all().mapToLong(ScheduledSend::dueMillis).min().orElse(Long.MAX_VALUE);
+        long next = sends.all().mapToLong(ScheduledSend::dueMillis).min().orElse(Long.MAX_VALUE);
+        return mail.sending.profiles().apply(user).locked()
+                ? Math.max(next, mail.clock.millis() + PAUSE_WHILE_LOCKED.toMillis())
+                : next;
     }
 
     @SuppressWarnings("ReferenceEquality")
@@ -97,6 +101,8 @@ final class ScheduledRun {
             resume(send);
         } else if (isWithdrawn(send)) {
             finish(send, "canceled");
+        } else if (profile.locked()) {
+            LOG.debug("{}: {} waits while {} is locked", server, send.deliveryId(), user);
         } else if (!profile.enabled()) {
             fail(send, "Your account was disabled.");
         } else {

@@ -21,9 +21,10 @@ public record Sending(
     /// @param formerly the user's addresses before renames, oldest first
     /// @param delegated the names that go with the addresses that the user has as a delegate, by address
     /// @param enabled whether the user may log in
-    public record Profile(String name, List<String> formerly, Map<String, String> delegated, boolean enabled) {
+    public record Profile(
+            String name, List<String> formerly, Map<String, String> delegated, boolean enabled, boolean locked) {
         /// The profile of somebody whom the directory does not know.
-        public static final Profile NONE = new Profile("", List.of(), Map.of(), false);
+        public static final Profile NONE = new Profile("", List.of(), Map.of(), false, false);
     }
 
     /// Sends for users who have no display names.

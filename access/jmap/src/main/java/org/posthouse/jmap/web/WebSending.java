@@ -33,6 +33,10 @@ public final class WebSending {
         return user == null
                 ? Sending.Profile.NONE
                 : new Sending.Profile(
-                        user.displayName(), user.formerly(), addresses.delegated(address), user.enabled());
+                        user.displayName(),
+                        user.formerly(),
+                        addresses.delegated(address),
+                        user.enabled(),
+                        user.locked());
     }
 }

@@ -3,6 +3,7 @@ package org.posthouse.cluster.change;
 import java.util.List;
 import java.util.Optional;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.directory.AccountLock;
 import org.posthouse.cluster.directory.AddressingDecisions;
 import org.posthouse.cluster.directory.DelegationDecisions;
 import org.posthouse.cluster.directory.DomainAliasDecisions;
@@ -89,6 +90,9 @@ public sealed interface AddressingCommand extends Command.Family {
     /// Lets delegates send from the address of a user, team mailbox or list; [SendRight#NONE] revokes that.
     record SetSendRight(String address, List<String> delegates, SendRight right) implements AddressingCommand {}
 
+    /// Sets or lifts an [AccountLock].
+    record SetLocked(String address, boolean locked) implements AddressingCommand {}
+
     /// An owner holds an account's mail.
     record ReportHourlyLimit(String address) implements AddressingCommand {}
 
@@ -98,7 +102,7 @@ public sealed interface AddressingCommand extends Command.Family {
             case SetForward _, RemoveForward _, AddList _, SetList _, ChangeMembers _, RemoveList _ -> Origin.OPERATOR;
             case SetHourlyLimit _, RenameUser _, SetDisplayName _, AddDomainAlias _ -> Origin.OPERATOR;
             case AddTeamMailbox _, ConvertToTeamMailbox _, ChangeTeam _, EndTeamMailbox _ -> Origin.OPERATOR;
-            case SetSendRight _, SetProfile _ -> Origin.OPERATOR;
+            case SetSendRight _, SetProfile _, SetLocked _ -> Origin.OPERATOR;
             case ReportHourlyLimit _ -> Origin.NODE;
         };
     }
@@ -121,6 +125,7 @@ public sealed interface AddressingCommand extends Command.Family {
             case ConvertToTeamMailbox c -> DelegationDecisions.convert(image, c);
             case ChangeTeam c -> DelegationDecisions.changeTeam(image, c);
             case EndTeamMailbox c -> DelegationDecisions.endTeam(image, c.address());
+            case SetLocked c -> AccountLock.decide(image, c, now);
             case SetSendRight c -> DelegationDecisions.setSendRight(image, c);
             case ReportHourlyLimit(String address) ->
                 Decision.decided(

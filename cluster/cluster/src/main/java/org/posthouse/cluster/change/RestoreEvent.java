@@ -11,6 +11,7 @@ import org.posthouse.cluster.Acme;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.ClusterSettings;
 import org.posthouse.cluster.Registry;
+import org.posthouse.cluster.directory.AccountLock;
 import org.posthouse.cluster.directory.Delegations;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.Providers;
@@ -70,6 +71,7 @@ public sealed interface RestoreEvent extends Event.Family {
             rows.users().values().forEach(user -> stored.add(user.storedAs()));
             SortedMap<String, DirectoryImage.User> users = new TreeMap<>(rows.users());
             SortedMap<String, DirectoryImage.Removed> removed = new TreeMap<>(rows.removed());
+            keepLocks(here, users);
             TreeSet<String> displaced = new TreeSet<>(here.lists().keySet());
             displaced.removeIf(list -> !rows.has(list) || rows.lists().containsKey(list));
             for (DirectoryImage.User user : here.users().values()) {
@@ -102,6 +104,14 @@ public sealed interface RestoreEvent extends Event.Family {
                     merged(granted.delegations(), rows::has, rows.delegations()),
                     merged(granted.ldapGroups(), _ -> false, rows.ldapGroups()),
                     merged(here.tenants(), _ -> false, rows.tenants())));
+        }
+
+        /// A backup from before a break-in must not unlock the account.
+        private static void keepLocks(DirectoryImage here, SortedMap<String, DirectoryImage.User> saved) {
+            SortedMap<String, AccountLock> locks = new TreeMap<>();
+            here.users().values().forEach(user -> user.lock().ifPresent(lock -> locks.put(user.storedAs(), lock)));
+            saved.replaceAll((_, user) ->
+                    locks.containsKey(user.storedAs()) ? user.withLock(Optional.of(locks.get(user.storedAs()))) : user);
         }
 
         private static <T> SortedMap<String, T> merged(

@@ -40,6 +40,8 @@ public final class AddressingDecisions {
                     "a forward must have 1 to " + TARGETS_MAX + " other addresses, not " + targets.size());
         }
         return unknown(image, targets)
+                .or(() -> ForwardPolicy.newlyForbidden(image.directory(), address, targets)
+                        .map(target -> Decision.refused(ForwardPolicy.refusal(address, target))))
                 .orElseGet(() -> Decision.decided(
                         new AddressingEvent.ForwardPut(new Forward(address, targets, keepCopy)),
                         "mail for " + address + " goes on to " + String.join(", ", targets)

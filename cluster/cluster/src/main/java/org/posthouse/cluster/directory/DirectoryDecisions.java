@@ -84,9 +84,12 @@ public final class DirectoryDecisions {
         if (command.property().equals(DirectoryImage.Domain.DIRECTORY_SEARCH)) {
             return setDirectorySearch(image, domain, canonical(command.value()));
         }
+        if (command.property().equals(ForwardPolicy.PROPERTY)) {
+            return ForwardPolicy.set(image, domain, canonical(command.value()));
+        }
         if (!command.property().equals(DirectoryImage.Domain.POSTMASTER)) {
             return Decision.refused("no property '" + command.property()
-                    + "'; there are postmaster, alias-of, tenant and directory-search");
+                    + "'; there are postmaster, alias-of, tenant, outside-forwards and directory-search");
         }
         String address = canonical(command.value());
         if (!address.isEmpty()
@@ -193,7 +196,8 @@ public final class DirectoryDecisions {
                 user -> command.enabled()
                         ? user.enabled(true).receiveOnly(false)
                         : user.enabled(false).receiveOnly(command.acceptMail()).signedOutAfter(image),
-                command.enabled() ? enabled : disabled);
+                (command.enabled() ? enabled : disabled)
+                        + (known != null && known.locked() ? "; still locked until 'posthouse user unlock'" : ""));
     }
 
     public static Decision setQuota(ClusterImage image, Command.SetQuota command) {

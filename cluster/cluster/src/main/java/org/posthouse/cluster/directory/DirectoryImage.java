@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.posthouse.cluster.Certificates;
 import org.posthouse.cluster.ClusterImage;
@@ -89,7 +88,8 @@ public record DirectoryImage(
             @JsonInclude(JsonInclude.Include.NON_EMPTY) String postmaster,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) String aliasOf,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) String tenant,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) String directorySearch) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String directorySearch,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean forwardsInsideOnly) {
         public static final String TENANT = "tenant";
         public static final String DIRECTORY_SEARCH = "directory-search";
         public static final String ALIAS_OF = "alias-of";
@@ -104,23 +104,27 @@ public record DirectoryImage(
 
         /// With the first user for a postmaster.
         public Domain(String name) {
-            this(name, "", "", "", "");
+            this(name, "", "", "", "", false);
         }
 
         public Domain withPostmaster(String now) {
-            return new Domain(name, now, aliasOf, tenant, directorySearch);
+            return new Domain(name, now, aliasOf, tenant, directorySearch, forwardsInsideOnly);
         }
 
         public Domain withAliasOf(String now) {
-            return new Domain(name, postmaster, now, tenant, directorySearch);
+            return new Domain(name, postmaster, now, tenant, directorySearch, forwardsInsideOnly);
         }
 
         public Domain withTenant(String now) {
-            return new Domain(name, postmaster, aliasOf, now, directorySearch);
+            return new Domain(name, postmaster, aliasOf, now, directorySearch, forwardsInsideOnly);
+        }
+
+        Domain withForwardsInsideOnly(boolean now) {
+            return new Domain(name, postmaster, aliasOf, tenant, directorySearch, now);
         }
 
         Domain withDirectorySearch(String now) {
-            return new Domain(name, postmaster, aliasOf, tenant, now);
+            return new Domain(name, postmaster, aliasOf, tenant, now, forwardsInsideOnly);
         }
     }
 
@@ -151,13 +155,15 @@ public record DirectoryImage(
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean team,
 
             @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = OmitDefault.class)
-            Profile profile) {
+            Profile profile,
+
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<AccountLock> lock) {
         public User {
             profile = profile == null ? Profile.NONE : profile;
             storeName = storeName == null ? "" : storeName;
             displayName = displayName == null ? "" : displayName;
             formerly = formerly == null ? List.of() : formerly;
-            enabled = enabled && !team;
+            enabled = enabled && !team && lock.isEmpty();
             passwordHash = team ? "" : passwordHash;
         }
 
@@ -182,7 +188,8 @@ public record DirectoryImage(
                     "",
                     List.of(),
                     false,
-                    Profile.NONE);
+                    Profile.NONE,
+                    Optional.empty());
         }
 
         /// One whose mail lies under the address.
@@ -197,7 +204,7 @@ public record DirectoryImage(
         }
 
         /// The image's version that made the user; 0 if that was before there were [#OWN_NAMES_LEVEL].
-        private long since() {
+        long since() {
             String version = storeName.substring(storeName.lastIndexOf('#') + 1);
             return VERSION.matcher(version).matches() ? Long.parseLong(version) : 0;
         }
@@ -211,11 +218,11 @@ public record DirectoryImage(
         public User signedOutAfter(ClusterImage image) {
             return image.featureLevel() < Certificates.SIGNED_LEVEL
                     ? this
-                    : login(passwordHash, enabled, image.version() + 1, ldap, receiveOnly);
+                    : login(passwordHash, enabledButForLock(), image.version() + 1, ldap, receiveOnly);
         }
 
         public User withPassword(String hash) {
-            return login(hash, enabled, signedOut, ldap, receiveOnly);
+            return login(hash, enabledButForLock(), signedOut, ldap, receiveOnly);
         }
 
         public User enabled(boolean now) {
@@ -225,19 +232,32 @@ public record DirectoryImage(
         }
 
         public User receiveOnly(boolean now) {
-            return login(passwordHash, enabled, signedOut, ldap, now);
+            return login(passwordHash, enabledButForLock(), signedOut, ldap, now);
         }
 
         /// Whether the mailbox accepts mail. [#enabled] says whether the user may log in.
         public boolean takesMail() {
-            return enabled
+            return enabledButForLock()
                     || receiveOnly
                     || ldap.filter(LdapAccount::receivesOnly).isPresent();
         }
 
-        /// `enabled`, `receive-only` or `disabled`.
+        public boolean locked() {
+            return lock.isPresent();
+        }
+
+        /// Whether the user could log in if there were no lock.
+        public boolean enabledButForLock() {
+            return lock.map(AccountLock::enabled).orElse(enabled);
+        }
+
+        public User withLock(Optional<AccountLock> now) {
+            return copy(next -> next.lock = now);
+        }
+
+        /// `enabled`, `locked`, `receive-only` or `disabled`.
         public String stateText() {
-            return enabled ? "enabled" : takesMail() ? "receive-only" : "disabled";
+            return enabled ? "enabled" : locked() ? "locked" : takesMail() ? "receive-only" : "disabled";
         }
 
         /// Whether LDAP hides if the account is disabled, so that only a bind can let the user in.
@@ -273,7 +293,7 @@ public record DirectoryImage(
         public User unlinked() {
             return ldap.isEmpty()
                     ? this
-                    : login("", enabled, signedOut, Optional.empty(), !enabled && takesMail())
+                    : login("", enabledButForLock(), signedOut, Optional.empty(), !enabledButForLock() && takesMail())
                             .withProfile(new Profile(
                                     profile.title(), profile.phone(), profile.mobile(), !profile.listed(), false));
         }
@@ -348,7 +368,8 @@ public record DirectoryImage(
                     next.displayName,
                     next.formerly,
                     next.team,
-                    next.profile);
+                    next.profile,
+                    next.lock.map(held -> new AccountLock(held.since(), next.enabled && !next.team)));
         }
 
         /// The components that a copy may change.
@@ -356,7 +377,8 @@ public record DirectoryImage(
             String address = User.this.address;
             String passwordHash = User.this.passwordHash;
             String virtualServer = User.this.virtualServer;
-            boolean enabled = User.this.enabled;
+            boolean enabled = enabledButForLock();
+            Optional<AccountLock> lock = User.this.lock;
             long quotaBytes = User.this.quotaBytes;
             String storeName = User.this.storeName;
             long signedOut = User.this.signedOut;
@@ -412,37 +434,17 @@ public record DirectoryImage(
     /// as there are no users. Whoever was set and has gone since counts no more. By default it is the first user of
     /// the domain, else of its tenant, else of the host.
     public Optional<String> postmaster(String domain) {
-        Domain known = domains.get(domain);
-        String set = known == null ? "" : known.postmaster();
-        if (has(set) && !Tenants.apart(this, set, domain)) {
-            return Optional.of(set);
-        }
-        if (known != null && !known.aliasOf().isEmpty()) {
-            return postmaster(known.aliasOf());
-        }
-        String ending = "@" + domain;
-        return firstUser(user -> user.address().endsWith(ending))
-                .or(() -> firstUser(user -> !Tenants.apart(this, user.address(), domain)))
-                .or(() -> firstUser(user -> Tenants.of(this, user.address()).isEmpty()));
-    }
-
-    /// The users of a suspended tenant count, though they cannot log in.
-    private Optional<String> firstUser(Predicate<User> among) {
-        return users.values().stream()
-                .filter(among)
-                .filter(user -> user.enabled()
-                        || (user.takesMail()
-                                && !user.team()
-                                && Tenants.of(this, user.address())
-                                        .flatMap(Tenant::suspended)
-                                        .isPresent()))
-                .min(Comparator.comparingLong(User::since).thenComparing(User::address))
-                .map(User::address);
+        return new Postmasters(this).of(domain);
     }
 
     /// Whether an address is a user, an alias or a list.
     public boolean has(String address) {
         return users.containsKey(address) || aliases.containsKey(address) || lists.containsKey(address);
+    }
+
+    public boolean isLocked(String address) {
+        User user = users.get(address);
+        return user != null && user.locked();
     }
 
     public boolean isTeam(String address) {

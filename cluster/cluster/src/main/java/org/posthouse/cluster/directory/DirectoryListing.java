@@ -32,7 +32,7 @@ public final class DirectoryListing {
     }
 
     public static boolean user(DirectoryImage.User user) {
-        return (user.enabled() || user.team()) && user.profile().listed();
+        return (user.enabledButForLock() || user.team()) && user.profile().listed();
     }
 
     public static boolean list(MailingList list) {

@@ -92,7 +92,7 @@ public final class LdapMerge {
                 entry.state(),
                 newPassword ? entry.changed() : known.orElseThrow().changed(),
                 aliases,
-                old.ldap().map(LdapAccount::blocked).orElse(!old.enabled()),
+                old.ldap().map(LdapAccount::blocked).orElse(!old.enabledButForLock()),
                 renamed ? old.address() : known.map(LdapAccount::formerly).orElse(""),
                 created ? entry.forward() : forward(old, entry));
         User user = (renamed ? old.at(address) : old)

@@ -99,7 +99,7 @@ public final class TenantDecisions {
         }
         List<User> users = Tenants.users(image.directory(), tenant.name()).stream()
                 .filter(user -> !user.team()
-                        && user.ldap().map(account -> !account.blocked()).orElse(user.enabled()))
+                        && user.ldap().map(account -> !account.blocked()).orElse(user.enabledButForLock()))
                 .map(user -> user.enabled(false).receiveOnly(user.takesMail()).signedOutAfter(image))
                 .toList();
         return put(

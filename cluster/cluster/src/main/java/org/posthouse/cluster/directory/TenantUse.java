@@ -31,7 +31,7 @@ public record TenantUse(int domains, int users, long quotaBytes, int withoutQuot
                     .values()
                     .forEach(user -> all.computeIfPresent(
                             Tenants.nameOf(directory, user.address()),
-                            (_, use) -> use.withUser(user.quotaBytes(), user.enabled())));
+                            (_, use) -> use.withUser(user.quotaBytes(), user.enabledButForLock())));
         }
         return all;
     }

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.directory.ForwardPolicy;
 import org.posthouse.delivery.Answer;
 import org.posthouse.delivery.DeliveryHead;
 import org.posthouse.delivery.DeliveryIds;
@@ -25,6 +26,7 @@ import org.posthouse.delivery.rules.RuleDecision.Copy;
 import org.posthouse.delivery.rules.RuleDecision.Edit;
 import org.posthouse.delivery.rules.RuleDecision.Forward;
 import org.posthouse.delivery.rules.RuleDecision.Notice;
+import org.posthouse.directory.Redirect;
 import org.posthouse.folders.PublicFolders;
 import org.posthouse.mail.Rights;
 import org.posthouse.mail.SenderTags;
@@ -137,7 +139,8 @@ final class RuleDecider {
         if (head.attributes().has(DeliveryHead.FORWARDED)) {
             return scripts;
         }
-        if (active.isPresent()) {
+        // An intruder's rules may also discard or hide mail, so none of a locked user's run.
+        if (active.isPresent() && !recipient.image().directory().isLocked(recipient.user())) {
             recipient
                     .rules()
                     .scripts
@@ -280,7 +283,22 @@ final class RuleDecider {
         if (names.isEmpty()) {
             report(origin, "<" + address + "> takes no mail");
         }
-        return !names.isEmpty() && canSend(origin);
+        return !names.isEmpty() && allowed(origin, address, names) && canSend(origin);
+    }
+
+    /// The return address of forwarded mail is in a domain of ours, but leads outside.
+    private boolean allowed(Origin origin, String address, List<String> names) {
+        DirectoryImage directory = recipient.image().directory();
+        boolean forbidden = ForwardPolicy.insideOnly(directory, recipient.user())
+                && !AdminScript.isMandatory(origin.script())
+                && (ForwardPolicy.forbids(directory, recipient.user(), address)
+                        || names.stream()
+                                .flatMap(name -> Redirect.of(name).stream())
+                                .anyMatch(onward -> onward.kind() == Redirect.Kind.BOUNCE));
+        if (forbidden) {
+            report(origin, ForwardPolicy.refusal(recipient.user(), address));
+        }
+        return !forbidden;
     }
 
     private boolean canSend(Origin origin) {

@@ -97,7 +97,7 @@ public final class CalendarLinks {
         return scheduler
                 .people()
                 .storedAs(question.owner)
-                .filter(User::takesMail)
+                .filter(owner -> owner.takesMail() && !owner.locked())
                 .map(User::virtualServer);
     }
 

@@ -49,6 +49,9 @@ public record Grants(SortedMap<String, CalendarAccess> readers, String secret) {
     /// The most that a user was granted for a collection. Delegates have only calendars.
     public static Optional<CalendarAccess> access(
             People people, UserCollections collections, User owner, CollectionId collection, User reader) {
+        if (owner.locked()) {
+            return Optional.empty();
+        }
         if (people.teams(reader).contains(owner)) {
             return Optional.of(CalendarAccess.FULL);
         }

@@ -109,7 +109,7 @@ public final class SharedCalendars {
                 people.handOver() && people.room(owner).isEmpty()
                         ? offered.apply(CollectionId.Type.ADDRESS_BOOK)
                         : List.of(),
-                reader.filter(user -> people.handOver() && people.areColleagues(owner, user))
+                reader.filter(user -> people.handOver() && !owner.locked() && people.areColleagues(owner, user))
                         .map(_ -> Grants.of(collections, Grants.ALL).readers().get(pair.reader))
                         .orElse(null));
     }

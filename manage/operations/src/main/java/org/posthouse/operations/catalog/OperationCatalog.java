@@ -56,6 +56,7 @@ import org.posthouse.operations.people.TeamMailboxOperations;
 import org.posthouse.operations.people.TenantOperations;
 import org.posthouse.operations.people.UserDetailOperations;
 import org.posthouse.operations.people.UserFileOperations;
+import org.posthouse.operations.people.UserLockOperations;
 import org.posthouse.operations.people.UserMoveOperations;
 import org.posthouse.operations.people.UserOperations;
 import org.posthouse.operations.settings.SettingsOperations;
@@ -108,6 +109,7 @@ public final class OperationCatalog {
             UserOperations.class,
             UserDetailOperations.class,
             UserFileOperations.class,
+            UserLockOperations.class,
             UserMoveOperations.class,
             // Mail flow
             CertificateOperations.class,

@@ -202,7 +202,7 @@ public final class UserFileOperations {
                     hashes && user.ldap().isEmpty() ? user.passwordHash() : "",
                     new ByteSize(user.quotaBytes()).toString(),
                     user.virtualServer(),
-                    user.enabled() ? "yes" : user.takesMail() ? UserTable.RECEIVE_ONLY : "no",
+                    user.enabledButForLock() ? "yes" : user.takesMail() ? UserTable.RECEIVE_ONLY : "no",
                     aliases.getOrDefault(List.of(user.address()), ""),
                     forward == null
                             ? ""

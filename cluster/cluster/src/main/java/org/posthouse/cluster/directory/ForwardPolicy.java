@@ -1,0 +1,73 @@
+package org.posthouse.cluster.directory;
+
+import java.util.List;
+import java.util.Optional;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.change.Decision;
+import org.posthouse.cluster.change.Event;
+/// Where users' forwards and rules may send their mail.
+
+public final class ForwardPolicy {
+    /// The property of a domain: `allow` or `deny`.
+    public static final String PROPERTY = "outside-forwards";
+
+    private ForwardPolicy() {}
+
+    /// Whether a user's domain forbids a target, because it is outside the cluster or in another tenant.
+    public static boolean forbids(DirectoryImage directory, String user, String target) {
+        if (!insideOnly(directory, user)) {
+            return false;
+        }
+        String spelled = Addresses.spelledAsIn(directory, DirectoryDecisions.canonical(target));
+        return !directory.domains().containsKey(Addresses.domain(spelled)) || Tenants.apart(directory, user, spelled);
+    }
+
+    public static boolean insideOnly(DirectoryImage directory, String user) {
+        DirectoryImage.Domain domain = directory.domains().get(Addresses.domain(user));
+        return domain != null && domain.forwardsInsideOnly();
+    }
+
+    public static String refusal(String user, String target) {
+        return Addresses.domain(user) + " does not allow forwarding to outside addresses such as " + target;
+    }
+
+    /// Returns the part of a user's forward that is followed. If a target is left out, the mailbox keeps a copy.
+    public static Optional<Forward> inForce(DirectoryImage directory, String user) {
+        Forward set = directory.forwards().get(user);
+        if (set == null || directory.isLocked(user)) {
+            return Optional.empty();
+        }
+        List<String> allowed = set.targets().stream()
+                .filter(target -> !forbids(directory, user, target))
+                .toList();
+        return allowed.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Forward(
+                        user,
+                        allowed,
+                        set.keepCopy() || allowed.size() < set.targets().size()));
+    }
+
+    /// Returns a forbidden target that a forward would gain. Those that it has may stay while others are removed.
+    static Optional<String> newlyForbidden(DirectoryImage directory, String user, List<String> targets) {
+        Forward before = directory.forwards().get(user);
+        return targets.stream()
+                .filter(target -> before == null || !before.targets().contains(target))
+                .filter(target -> forbids(directory, user, target))
+                .findFirst();
+    }
+
+    static Decision set(ClusterImage image, DirectoryImage.Domain domain, String value) {
+        if (image.featureLevel() < ClusterImage.ACCOUNT_SECURITY_LEVEL) {
+            return Decision.refused(PROPERTY + " can be set after 'posthouse upgrade --finish'");
+        }
+        if (!List.of("", "allow", "deny").contains(value)) {
+            return Decision.refused(PROPERTY + " is allow or deny");
+        }
+        boolean deny = value.equals("deny");
+        return Decision.decided(
+                new Event.DomainSet(domain.withForwardsInsideOnly(deny)),
+                "forwards and rules in " + domain.name()
+                        + (deny ? " no longer send mail outside; it stays in the mailbox" : " may send mail outside"));
+    }
+}
