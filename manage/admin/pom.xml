@@ -15,6 +15,7 @@
     <dependency><groupId>org.posthouse</groupId><artifactId>delivery</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>monitoring</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>http</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>scheduling</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>agent</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>io.helidon.webserver</groupId><artifactId>helidon-webserver</artifactId></dependency>

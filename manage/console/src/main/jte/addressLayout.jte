@@ -1,4 +1,3 @@
-@import java.util.List
 @import org.posthouse.operations.OperationRequest
 @param PageFrame frame
 @param Paged<?> page
@@ -9,8 +8,7 @@
 @param gg.jte.Content fields
 @param String path = "/do"
 @template.layout(frame = frame, title = "Addresses", lead = "Where mail goes, besides people’s own mailboxes.", body = @`
-  @template.part.tabs(frame.path(), List.of("/addresses", "Aliases", "/addresses/forwards", "Forwards",
-      "/addresses/lists", "Lists", "/addresses/domains", "Domains"))
+  @template.addressTabs(frame)
   @if(frame.offers(operation))
     <details class="card">
       <summary>${adding}</summary>

@@ -20,6 +20,12 @@
           @template.part.field(label = "Address", name = "value", value = domain.postmaster(), required = false, hint = "Leave it empty for the first user.")
         `)
       `)
+      @template.part.card(title = "Forwarding outside", lead = "If denied, users' forwards and rules stop sending mail outside, and it stays in the mailbox.", body = @`
+        @template.action(frame = frame, operation = DomainOperations.Prop.class, path = "/addresses/domain",
+            with = Map.of("domain", domain.name(), "property", "outside-forwards"), submit = "Set the policy", body = @`
+          @template.part.select(label = "Outside forwards", name = "value", options = java.util.List.of("allow", "deny"), value = domain.forwardsInsideOnly() ? "deny" : "allow")
+        `)
+      `)
       @template.part.card(title = "Domain alias", lead = "Each address of another domain also works in this one.", body = @`
         @template.action(frame = frame, operation = DomainOperations.Prop.class, path = "/addresses/domain",
             with = Map.of("domain", domain.name(), "property", "alias-of"), submit = "Set the alias", body = @`

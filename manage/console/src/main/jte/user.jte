@@ -27,6 +27,7 @@
       <input type="hidden" name="user" value="${user.address()}">
     `)
   @endif
+  @template.userLock(frame, user)
   @if(user.takesMail())
     @template.action(frame = frame, operation = UserOperations.Disable.class, with = who, submit = "Disable",
         confirm = "Disable " + user.address() + (user.team() ? "? It then gets no mail." : "? They can then neither log in nor get mail."))

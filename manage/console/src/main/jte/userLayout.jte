@@ -1,6 +1,7 @@
 @import java.util.ArrayList
 @import java.util.List
 @import org.posthouse.cluster.directory.DirectoryImage.User
+@import static org.posthouse.admin.Permission.RESET_PASSWORD
 @import static org.posthouse.admin.Permission.SEARCH_MAIL
 @param PageFrame frame
 @param User user
@@ -9,6 +10,7 @@
 !{String query = Text.url("", "address", user.address());}
 !{var tabs = new ArrayList<>(List.of("/people/user" + query, "Account", "/people/user/access" + query, user.team() ? "Members" : "Delegates",
     "/people/user/rules" + query, "Rules", "/people/user/senders" + query, "Senders"));}
+!{if (frame.may(RESET_PASSWORD)) tabs.addAll(List.of("/people/user/ways" + query, "Ways in and out"));}
 !{if (frame.may(SEARCH_MAIL)) tabs.addAll(List.of("/people/user/folders" + query, "Folders"));}
 @template.layout(frame = frame, title = Text.address(user.address()), lead = user.displayName(), actions = actions, body = @`
   @template.part.tabs(frame.path() + query, tabs)

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.change.Event;
+import org.posthouse.cluster.directory.AccountLock;
 import org.posthouse.cluster.directory.Delegation;
 import org.posthouse.cluster.directory.Delegations;
 import org.posthouse.cluster.directory.DirectoryImage;
@@ -240,6 +242,30 @@ class ScheduledMailTest extends WritingFixture {
         var users = new TreeMap<>(directory.users());
         users.put(ann.address(), new DirectoryImage.User(ann.address(), "", "vs1", false, 0));
         directory = new DirectoryImage(directory.domains(), users, directory.aliases());
+    }
+
+    private void lockAnn(Optional<AccountLock> lock) {
+        directory = directory.with(
+                new Event.UserPut(directory.users().get(ann.address()).withLock(lock)));
+    }
+
+    @Test
+    void aLockedUsersMessageWaitsForTheUnlock() {
+        String id = schedule();
+        lockAnn(Optional.of(new AccountLock(1, true)));
+        sendDue();
+        assertThat(outcome(id)).startsWith("pending: Bob has 0, the queue 0");
+        lockAnn(Optional.empty());
+        sendDue();
+        assertThat(outcome(id)).isEqualTo(SENT);
+    }
+
+    @Test
+    void aClosedOneIsReleasedUnsent() {
+        String id = schedule();
+        ScheduledMail.WAYS.closing().close(store, ann.address(), id);
+        sendDue();
+        assertThat(outcome(id)).isEqualTo(UNSENT);
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.posthouse.admin.Access;
 import org.posthouse.admin.AuditService;
 import org.posthouse.admin.NodeAccess;
+import org.posthouse.admin.ways.WayService;
 import org.posthouse.agent.AgentNode;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.backup.BackupFeature;
@@ -44,6 +45,8 @@ import org.posthouse.feature.secrets.Secrets;
 import org.posthouse.http.WebAccess;
 import org.posthouse.imap.ImapSettings;
 import org.posthouse.imap.ImapType;
+import org.posthouse.jmap.push.PushSubscription;
+import org.posthouse.jmap.sending.ScheduledMail;
 import org.posthouse.jmap.web.WebSending;
 import org.posthouse.jmap.web.WebType;
 import org.posthouse.link.LinkServices;
@@ -212,6 +215,7 @@ final class NodeFeatures {
 
     private void addWeb() {
         audit = features.addLate(new AuditService(node));
+        features.addLate(new WayService(node, audit.audit(), ScheduledMail.WAYS, PushSubscription.WAYS));
         signIns = features.addLate(new NodeAccess(node, audit.audit(), people.directory(), secrets, access))
                 .access();
         WebAccess browsers = signIns.web();

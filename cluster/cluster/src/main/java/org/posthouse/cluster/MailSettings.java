@@ -223,6 +223,14 @@ public final class MailSettings {
                     .also("on", "6")
                     .as(hour -> hour.equals("off") ? Optional.empty() : Optional.of(Integer.valueOf(hour))),
             "When users get a daily list of their quarantined mail; a reply releases spam.");
+    public static final Setting<Optional<Integer>> SECURITY_NOTICES = add(
+            25,
+            "security-notices",
+            "300",
+            word("off, or seconds from 1 to 9999", "off|[1-9]\\d{0,3}")
+                    .also("on", "300")
+                    .as(seconds -> seconds.equals("off") ? Optional.empty() : Optional.of(Integer.valueOf(seconds))),
+            "For how many seconds new ways into or out of an account are collected before its user gets a mail.");
     public static final Setting<String> NOTIFY_ADMINISTRATOR = add(
             11,
             "notify-administrator",

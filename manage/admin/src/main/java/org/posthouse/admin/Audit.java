@@ -38,6 +38,7 @@ public final class Audit {
 
     private static final Logger LOG = LoggerFactory.getLogger(Audit.class);
     private static final int SEGMENTS_PER_SHELF = 128;
+    private static final String PEOPLE = "people";
     private static final int COPIES = 2;
     private static final int WAITING_MAX = 1000;
 
@@ -59,6 +60,13 @@ public final class Audit {
             Thread.ofPlatform().daemon().name("audit-disk").factory(),
             new ThreadPoolExecutor.DiscardPolicy());
 
+    private volatile Listener listener = (_, _, _) -> {};
+
+    /// Hears of each command that was carried out, before it is answered.
+    public interface Listener {
+        void changed(AuditEntry action, ClusterImage before, ClusterImage after);
+    }
+
     private record Place(String segment, long offset) {}
 
     /// Hands a command to the cluster.
@@ -79,6 +87,10 @@ public final class Audit {
         this.clock = clock;
     }
 
+    public void onChange(Listener only) {
+        listener = only;
+    }
+
     /// Offers what other nodes need.
     Offer offer() {
         return copies.offer();
@@ -94,25 +106,37 @@ public final class Audit {
         try {
             reply = submission.submit();
         } catch (IOException e) {
-            record(action.with("", changes(before, command))); // it may have been carried out
+            record(action.with("", ImageDiff.between(before, after(before, command)))); // it may have been carried out
             throw e;
         }
-        record(
-                reply.accepted()
-                        ? action.with("", changes(before, command)).ended(AuditEntry.DONE, "")
-                        : action.ended(AuditEntry.FAILED, reply.message()));
+        if (reply.accepted()) {
+            ClusterImage after = after(before, command);
+            record(action.with("", ImageDiff.between(before, after)).ended(AuditEntry.DONE, ""));
+            listener.changed(action, before, after);
+        } else {
+            record(action.ended(AuditEntry.FAILED, reply.message()));
+        }
         return reply;
     }
 
-    private List<AuditEntry.Difference> changes(ClusterImage before, Command command) {
+    private ClusterImage after(ClusterImage before, Command command) {
         long now = clock.millis();
         var change = new Change(
                 before.version(), now, Coordinator.decide(before, command, now).events());
-        return ImageDiff.between(before, before.apply(change).image());
+        return before.apply(change).image();
     }
 
     /// Writes a part of an action. If no disk takes it, it goes to the node's log and the action goes on.
     public void record(AuditEntry part) {
+        record(part, shelf(part));
+    }
+
+    /// Writes what a user has done with a mail program.
+    public void recordOwn(AuditEntry entry) {
+        record(entry, PEOPLE);
+    }
+
+    private void record(AuditEntry part, String shelf) {
         long wall = clock.millis();
         // Parts within one millisecond keep their order.
         long now = lastMillis.updateAndGet(last -> last >= wall && last < wall + 1000 ? last + 1 : wall);
@@ -120,7 +144,7 @@ public final class Audit {
                 .valueToTree(part.with(AuditEntry.time(now), part.changes()))
                 .toString();
         byte[] line = (json + "\n").getBytes(StandardCharsets.UTF_8);
-        String shelf = shelf(part);
+
         List<Link> others = nodes.get();
         BlockingQueue<Boolean> results = new ArrayBlockingQueue<>(others.size() + 1);
         Place place;
@@ -137,7 +161,7 @@ public final class Audit {
 
     private static String shelf(AuditEntry part) {
         if (part.via().equals(AuditEntry.OWN_PAGE) || part.outcome().equals(AuditEntry.DENIED)) {
-            return "people";
+            return PEOPLE;
         }
         Role role = GuardedCall.current().map(call -> call.caller().role()).orElse(Role.CLUSTER);
         return role == Role.CLUSTER ? "changes" : "delegated";

@@ -32,6 +32,7 @@ public record Console(
         new ValidationPage(cluster, operations).register(routes);
         new PeoplePages(cluster, new UsageLookup()).register(routes);
         new TeamPages(cluster).register(routes);
+        new WayPages(cluster).register(routes);
         new TenantPages(cluster).register(routes);
         new ImportPages(operations).register(routes);
         new AddressPages(cluster).register(routes);

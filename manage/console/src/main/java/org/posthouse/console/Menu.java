@@ -58,6 +58,7 @@ final class Menu {
             section(
                     "You",
                     new Link("/account", "Your account", Optional.empty()),
+                    new Link("/account/ways", "Ways in and out", Optional.empty()),
                     new Link("/my/programs", "Mail programs", Optional.empty()),
                     new Link("/my/forward", "Forwarding", Optional.empty()),
                     new Link("/my/quarantine", "Held mail", Optional.empty()),
@@ -75,6 +76,11 @@ final class Menu {
                                 .toList()))
                 .filter(section -> !section.links().isEmpty())
                 .toList();
+    }
+
+    static boolean has(String path) {
+        return ALL.stream().flatMap(section -> section.links().stream()).anyMatch(link -> link.path()
+                .equals(path));
     }
 
     /// Where the caller starts.

@@ -59,7 +59,7 @@ record PageFrame(
 
     /// The value of `aria-current`; null leaves the attribute out.
     String current(Menu.Link link) {
-        return path.equals(link.path()) || path.startsWith(link.path() + "/") ? "page" : null;
+        return path.equals(link.path()) || (path.startsWith(link.path() + "/") && !Menu.has(path)) ? "page" : null;
     }
 
     /// To the minute, and with the date even today.

@@ -43,6 +43,7 @@ record ConfigurationRestore(BackupNode host, ClusterImage saved, ResultDraft rep
             "user.webmail-sessions",
             "user.unconfirmed",
             LegalHolds.ENDS,
+            UserRecords.UNTOLD_WAYS,
             MailMoves.TABLE,
             MailMoves.PAUSES,
             RecoveredGroups.TABLE,

@@ -1,6 +1,7 @@
 package org.posthouse.feature;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Optional;
 import org.posthouse.calls.Calls;
@@ -28,7 +29,21 @@ public final class OwnerCalls {
     ///
     /// @param image at least as new as the caller's
     /// @param server the name of the storage group
-    public record Owned(CallContext context, ClusterImage image, String server, MailStore store) {}
+    public record Owned(CallContext context, ClusterImage image, String server, MailStore store) {
+        /// Returns who asks, also if it is an operator at the command line.
+        public Optional<Actor> asker() throws IOException {
+            return LinkServices.nodes(context.peer())
+                    ? Actor.current()
+                    : Optional.of(new Actor(
+                            context.peer(),
+                            "command-line",
+                            context.remote()
+                                    .peerAddress()
+                                    .map(InetAddress::getHostAddress)
+                                    .orElse(""),
+                            ""));
+        }
+    }
 
     /// Answers a call at the owner. A [StoreException] becomes a refusal or a retry, by its kind.
     @FunctionalInterface

@@ -1,11 +1,14 @@
 package org.posthouse.jmap.push;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.posthouse.feature.WayRecords;
 import org.posthouse.jmap.JmapCaller;
 import org.posthouse.jmap.protocol.JmapJson;
 import org.posthouse.mailstore.records.RecordCodec;
@@ -34,6 +37,11 @@ public record PushSubscription(
     /// Backups leave them out, since they hold keys and last only days.
     public static final RecordKind<PushSubscription> KIND =
             RecordKind.ofUser("jmap/push/", RecordCodec.json(PushSubscription.class), RecordLifetime.TRANSIENT);
+
+    /// The rest of the URL is a secret.
+    public static final WayRecords<PushSubscription> WAYS = new WayRecords<>(
+            KIND, to -> URI.create(to.url).getHost() + " hears of changes", (store, user, id) -> KIND.in(store, user)
+                    .remove(Stream.of(id)));
 
     static final List<String> PROPERTIES = List.of("id", "deviceClientId", "verificationCode", "expires", "types");
 

@@ -8,15 +8,19 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
 import java.util.stream.Gatherers;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.feature.WayRecords;
 import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.MailAccount;
 import org.posthouse.jmap.Uploads;
 import org.posthouse.jmap.index.Email;
 import org.posthouse.jmap.protocol.SetError;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.MoveScope;
@@ -44,6 +48,12 @@ public final class ScheduledMail {
     /// key is the user's stored name.
     public static final RecordKind<Long> DUE =
             RecordKind.ofServer("jmap-due", RecordCodec.NUMBER, RecordLifetime.TRANSIENT);
+
+    public static final WayRecords<ScheduledSend> WAYS = new WayRecords<>(
+            SENDS,
+            send -> "at " + send.submission().path("sendAt").asText() + " to "
+                    + String.join(", ", send.submission().at("/envelope/rcptTo").findValuesAsText("email")),
+            ScheduledMail::stop);
 
     private static final Duration DELAY_MAX = Duration.ofDays(366);
     private static final int SENDS_MAX = 100;
@@ -128,6 +138,27 @@ public final class ScheduledMail {
         }
         remind(account, clock.millis()); // to release the message
         return SENDS.removing(id);
+    }
+
+    /// Cancels a submission from outside the user's turn. Clients then see it as canceled; its email stays where it is.
+    ///
+    /// @throws StoreException if it is being sent
+    private static void stop(MailStore store, String user, String id) {
+        String table = store.memos().tableOf(user);
+        String key = SENDS.storedKey(id);
+        store.memos()
+                .get(table, key)
+                .map(text -> new TreeMap<>(Map.of(key, text)))
+                .ifPresent(stored -> {
+                    if (SENDS.decode(stored).get(id).claim() != null) {
+                        throw new StoreException(StoreException.Kind.REFUSED, "the message is being sent");
+                    }
+                    Action.Done _ = store.execute(
+                            CommandId.NONE,
+                            new Action.Remember(table, new TreeMap<>(SENDS.removing(id)), stored),
+                            Records.DEADLINE);
+                    DUE.in(store).put(store.source().stored(user), 0L); // to release the message
+                });
     }
 
     private void remind(MailAccount account, long millis) {

@@ -5,8 +5,8 @@ import java.util.Optional;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
-/// Where users' forwards and rules may send their mail.
 
+/// Where users' forwards and rules may send their mail.
 public final class ForwardPolicy {
     /// The property of a domain: `allow` or `deny`.
     public static final String PROPERTY = "outside-forwards";

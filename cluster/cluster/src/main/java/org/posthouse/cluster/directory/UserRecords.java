@@ -26,6 +26,9 @@ public final class UserRecords {
     /// Retention rules of single mailboxes.
     public static final String RETENTION = PREFIX + "retention";
 
+    /// New ways into and out of accounts, until their users are told.
+    public static final String UNTOLD_WAYS = PREFIX + "untold-ways";
+
     private UserRecords() {}
 
     /// The key of one of several entries of an owner.

@@ -17,6 +17,7 @@ import org.posthouse.link.call.Codec;
 import org.posthouse.link.call.LinkCall;
 import org.posthouse.link.call.Offer;
 import org.posthouse.link.call.RequestCodec;
+import org.posthouse.wire.Actor;
 
 /// Reads and changes a user's Sieve scripts for an operator, at the owner of the user's mail.
 public record ScriptCalls(LocalNode node) implements Feature {
@@ -79,10 +80,13 @@ public record ScriptCalls(LocalNode node) implements Feature {
         return List.of(OwnerCalls.answer(node, CALL, this::answer));
     }
 
-    private Reply answer(OwnerCalls.Owned owned, Request request) throws CallRefusedException {
+    private Reply answer(OwnerCalls.Owned owned, Request request) throws IOException {
         String user = owned.image().directory().currentAddress(request.user);
         try {
-            return SieveScripts.change(owned.store(), user, owned.image().featureLevel(), all -> apply(request, all));
+            return Actor.runAs(
+                    owned.asker(),
+                    () -> SieveScripts.change(
+                            owned.store(), user, owned.image().featureLevel(), all -> apply(request, all)));
         } catch (ScriptRefusal e) {
             throw e.forCaller();
         }

@@ -39,14 +39,14 @@ public final class SieveScripts {
     static final VersionedKind<Stored> KIND = new VersionedKind<>("sieve/", Stored.class, SCRIPTS_MAX, 2048);
 
     /// By id. The first character keeps an empty script from removing its record.
-    static final RecordKind<byte[]> SOURCES = RecordKind.ofUser(
+    public static final RecordKind<byte[]> SOURCES = RecordKind.ofUser(
             "sieve-source/",
             new RecordCodec<>(bytes -> "=" + Base64.getEncoder().encodeToString(bytes), text -> Base64.getDecoder()
                     .decode(text.substring(1))),
             RecordLifetime.PERMANENT);
 
     /// The id of the active script, under the empty key.
-    static final RecordKind<String> ACTIVE =
+    public static final RecordKind<String> ACTIVE =
             RecordKind.ofUser("sieve-active", RecordCodec.TEXT, RecordLifetime.PERMANENT);
 
     private final MailStore store;

@@ -109,7 +109,8 @@ public final class DomainOperations {
             needs = MANAGE_TENANT,
             is = CHANGE,
             help = "Set a property of a domain: postmaster, the address that gets mail for postmaster@ and abuse@"
-                    + " (empty for its first user); alias-of, the domain that it mirrors; tenant, whose it is; or"
+                    + " (empty for its first user); alias-of, the domain that it mirrors; tenant, whose it is;"
+                    + " outside-forwards, allow or deny, for users' forwards and rules; or"
                     + " directory-search, off or domain, for users who are strangers to each other.")
     public record Prop(
             @Arg("DOMAIN") String domain,
@@ -152,7 +153,8 @@ public final class DomainOperations {
                         each.users(),
                         each.aliases(),
                         each.postmaster().isEmpty() ? "nobody: there is no user yet" : each.postmaster(),
-                        each.otherAddresses());
+                        each.otherAddresses()
+                                + (each.outsideForwards().isEmpty() ? "" : "; outside forwards are denied"));
             }
             return table;
         }
@@ -165,7 +167,8 @@ public final class DomainOperations {
             String postmaster,
             List<String> catchAll,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) String aliasOf,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) String tenant) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String tenant,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String outsideForwards) {
         String otherAddresses() {
             String caught = String.join(", ", catchAll);
             if (aliasOf.isEmpty()) {
@@ -184,7 +187,8 @@ public final class DomainOperations {
                     directory.postmaster(name).orElse(""),
                     catchAll == null ? List.of() : catchAll.targets(),
                     directory.domains().get(name).aliasOf(),
-                    directory.domains().get(name).tenant());
+                    directory.domains().get(name).tenant(),
+                    directory.domains().get(name).forwardsInsideOnly() ? "deny" : "");
         }
     }
 

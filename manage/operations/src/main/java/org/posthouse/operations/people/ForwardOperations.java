@@ -4,10 +4,24 @@ import static org.posthouse.admin.Permission.MANAGE_PEOPLE;
 import static org.posthouse.admin.Permission.VIEW_PEOPLE;
 import static org.posthouse.operations.Op.Trait.CHANGE;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.posthouse.admin.Restriction;
+import org.posthouse.admin.ways.WayService;
+import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.AddressingCommand;
+import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.Forward;
+import org.posthouse.cluster.directory.ForwardPolicy;
+import org.posthouse.http.DeniedException;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Done;
 import org.posthouse.operations.Invocation;
@@ -16,6 +30,7 @@ import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.services.text.TextTable;
+import org.posthouse.wire.LogText;
 
 @Topic(name = "forward", help = "Forward users' mail to local or external addresses.")
 public final class ForwardOperations {
@@ -49,19 +64,109 @@ public final class ForwardOperations {
         }
     }
 
-    @Op(name = "forward list", needs = VIEW_PEOPLE, help = "List the forwards.")
-    record ListAll() implements OperationRequest<List<Forward>> {
+    /// @param keepCopy of a rule: whether this command leaves the message in the mailbox
+    /// @param rule names the script and the rule; `""` for a forward
+    /// @param stopped why some or all of it is not followed; `""` if it is
+    public record Row(
+            String address,
+            List<String> targets,
+            boolean keepCopy,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String rule,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String stopped) {
+        public Row {
+            rule = rule == null ? "" : rule;
+            stopped = stopped == null ? "" : stopped;
+        }
+
+        public String remark() {
+            return Stream.of(rule.isEmpty() ? "" : "by " + rule, stopped.isEmpty() ? "" : "stopped: " + stopped)
+                    .filter(part -> !part.isEmpty())
+                    .collect(Collectors.joining("; "));
+        }
+    }
+
+    @Op(name = "forward list", needs = VIEW_PEOPLE, help = "List the forwards, and the rules that redirect or notify.")
+    public record ListAll() implements OperationRequest<List<Row>> {
+        private static final int USERS_PER_CALL = 1000;
+        /// The forwards are still of use while a virtual server is down.
+        private static final Duration PATIENCE = Duration.ofSeconds(2);
+
         @Override
-        public List<Forward> run(Invocation call) throws IOException {
-            return List.copyOf(call.image().directory().forwards().values());
+        public List<Row> run(Invocation call) throws IOException {
+            ClusterImage image = call.image().named();
+            DirectoryImage directory = image.directory();
+            List<Row> rows = new ArrayList<>();
+            directory
+                    .forwards()
+                    .forEach((user, forward) -> rows.add(new Row(
+                            user,
+                            forward.targets(),
+                            forward.keepCopy(),
+                            "",
+                            stopped(
+                                    directory,
+                                    user,
+                                    forward.targets().stream()
+                                            .anyMatch(target -> ForwardPolicy.forbids(directory, user, target))))));
+            for (WayService.Rule rule : rules(call, image)) {
+                rows.add(new Row(
+                        rule.user(),
+                        List.of(rule.target()),
+                        rule.keepsCopy(),
+                        rule.place(),
+                        stopped(directory, rule.user(), rule.forbidden())));
+            }
+            rows.sort(Comparator.comparing(Row::address));
+            return rows;
+        }
+
+        private static String stopped(DirectoryImage directory, String user, boolean forbidden) {
+            return directory.isLocked(user)
+                    ? "the user is locked"
+                    : forbidden ? "the domain forbids outside addresses" : "";
+        }
+
+        private static List<WayService.Rule> rules(Invocation call, ClusterImage image) {
+            List<WayService.Rule> rules = new ArrayList<>();
+            if (image.featureLevel() < ClusterImage.ACCOUNT_SECURITY_LEVEL) {
+                call.hint("Rules are listed after 'posthouse upgrade --finish'.");
+                return rules;
+            }
+            for (String server : image.virtualServers().keySet()) {
+                try {
+                    for (List<String> some : image.directory().users().values().stream()
+                            .filter(user -> user.virtualServer().equals(server))
+                            .map(User::address)
+                            .gather(Gatherers.windowFixed(USERS_PER_CALL))
+                            .toList()) {
+                        call.control().require(Restriction.USER_SCRIPTS);
+                        rules.addAll(call.control()
+                                .calls()
+                                .startingFrom(image)
+                                .waiting(PATIENCE)
+                                .call(WayService.RULES, new WayService.RuleQuery(server, some))
+                                .rules());
+                    }
+                } catch (DeniedException _) {
+                    call.hint("Rules are listed only for full operators.");
+                    break;
+                } catch (IOException e) {
+                    call.tell("The rules on " + server + " are missing: " + e.getMessage());
+                }
+            }
+            return rules;
         }
 
         @Override
-        public Object text(List<Forward> all) {
-            TextTable table = new TextTable("USER", "COPY KEPT", "GOES ON TO");
-            return table.rows(
-                    all,
-                    each -> List.of(each.address(), each.keepCopy() ? "yes" : "no", String.join(", ", each.targets())));
+        public Object text(List<Row> all) {
+            return new TextTable("USER", "COPY KEPT", "GOES ON TO")
+                    .rows(
+                            all,
+                            each -> List.of(
+                                    each.address(),
+                                    each.keepCopy() ? "yes" : "no",
+                                    LogText.escaped(String.join(", ", each.targets())
+                                            + (each.remark().isEmpty() ? "" : " (" + each.remark() + ")"))));
         }
     }
 }

@@ -2,11 +2,18 @@ package org.posthouse.operations.people;
 
 import static org.posthouse.admin.Permission.MANAGE_PEOPLE;
 import static org.posthouse.admin.Permission.RESET_PASSWORD;
+import static org.posthouse.admin.Restriction.USER_SCRIPTS;
 import static org.posthouse.operations.Op.Trait.CHANGE;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.AddressingCommand;
+import org.posthouse.cluster.directory.AccountLock;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Done;
 import org.posthouse.operations.Invocation;
@@ -15,6 +22,9 @@ import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.Failures;
+import org.posthouse.services.text.Reports;
+import org.posthouse.services.text.TextTable;
+import org.posthouse.wire.LogText;
 
 @Topic(name = "user")
 public final class UserLockOperations {
@@ -40,6 +50,72 @@ public final class UserLockOperations {
         @Override
         public Done run(Invocation call) throws IOException {
             return setLocked(call, address, false);
+        }
+    }
+
+    /// @param lockedSince milliseconds since 1970
+    public record Overview(String user, Optional<Long> lockedSince, List<AccountWays.Listed> ways) {}
+
+    @Op(
+            name = "user ways",
+            needs = RESET_PASSWORD,
+            restricted = USER_SCRIPTS,
+            help = "List every way into and out of an account, with when and from where it was made.")
+    public record ListWays(@Arg("ADDRESS") String address) implements OperationRequest<Overview> {
+        @Override
+        public Overview run(Invocation call) throws IOException {
+            AccountWays ways = AccountWays.of(call, address);
+            return new Overview(ways.user().address(), ways.user().lock().map(AccountLock::since), ways.list());
+        }
+
+        @Override
+        public Object text(Overview all) {
+            return all.lockedSince
+                            .map(since -> "Locked since " + Reports.shown(since)
+                                    + ". These ways reopen with 'posthouse user unlock':\n")
+                            .orElse("")
+                    + new TextTable("ID", "KIND", "WHAT", "MADE", "FROM")
+                            .rows(
+                                    all.ways,
+                                    way -> List.of(
+                                            way.id(),
+                                            way.kind().word(),
+                                            way.what(),
+                                            way.origin()
+                                                    .map(origin -> Reports.shown(origin.millis()))
+                                                    .orElse("-"),
+                                            way.origin()
+                                                    .map(origin -> origin.text(all.user))
+                                                    .orElse("-")));
+        }
+    }
+
+    @Op(
+            name = "user close",
+            needs = MANAGE_PEOPLE,
+            restricted = USER_SCRIPTS,
+            is = CHANGE,
+            help = "Close ways into or out of an account for good. For a rule, this deactivates the whole script.")
+    public record CloseWays(
+            @Arg("ADDRESS") String address,
+            @Arg(value = "ID", help = "From 'user ways'.") List<String> ids) implements OperationRequest<Done> {
+        @Override
+        public Done run(Invocation call) throws IOException {
+            AccountWays ways = AccountWays.of(call, address);
+            List<AccountWays.Listed> all = ways.list();
+            Set<AccountWays.Listed> chosen = new LinkedHashSet<>();
+            for (String id : ids) {
+                chosen.add(all.stream()
+                        .filter(way -> way.id().equals(id))
+                        .findFirst()
+                        .orElseThrow(() -> Failures.notFound(
+                                ways.user().address() + " has no way " + LogText.quoted(id) + "; nothing was closed")));
+            }
+            List<String> said = new ArrayList<>();
+            for (AccountWays.Listed way : chosen) {
+                said.add(ways.close(way));
+            }
+            return new Done(String.join("\n", said));
         }
     }
 

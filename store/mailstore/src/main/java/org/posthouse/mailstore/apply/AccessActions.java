@@ -54,6 +54,7 @@ public final class AccessActions {
         work.concerns(identifier); // also if nothing is left to them
         if (grants(mailbox, identifier)) {
             work.rows.put(Keys.grant(identifier, mailbox.id), now.bits() == 0 ? null : GRANTED);
+            WayNotes.grant(work, mailbox, identifier, start, now);
         }
         return new Done();
     }

@@ -141,6 +141,7 @@ public final class ApplyEntry {
                 Memos.userOf(remember.table()).ifPresent(user -> {
                     MoveActions.requireHere(work, MoveScope.ofUser(user));
                     work.concernsRecordsOf(user);
+                    WayNotes.records(work, user, remember);
                 });
                 yield Memos.apply(work, remember);
             }

@@ -27,6 +27,7 @@ final class UrlKeys {
         if (key == null) {
             key = action.key();
             work.rows.put(row, key);
+            WayNotes.urlKey(work, mailbox, action.user());
         }
         return new Action.UrlKey(key);
     }

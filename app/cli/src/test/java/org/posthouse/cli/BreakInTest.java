@@ -1,0 +1,315 @@
+package org.posthouse.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.testkit.DavTexts;
+import org.posthouse.testkit.ImapClient;
+import org.posthouse.testkit.RefusedException;
+import org.posthouse.testkit.Wait;
+import org.posthouse.wire.JsonMappers;
+
+/// `user lock`, `user ways`, `user close`, notices, and a domain without outside forwards.
+class BreakInTest extends TenantFixture {
+    private static final String APPLE = " xmlns='http://calendarserver.org/ns/'";
+
+    private String user(String name) throws IOException {
+        addUsers(name + "@acme.example");
+        return name + "@acme.example";
+    }
+
+    private List<JsonNode> ways(String user, String... kinds) throws IOException {
+        return JsonMappers.DATA
+                .readTree(type("user ways " + user + " --json"))
+                .get("ways")
+                .valueStream()
+                .filter(way -> List.of(kinds).contains(way.get("kind").asText()))
+                .toList();
+    }
+
+    private void close(String user, String... kinds) throws IOException {
+        type("user close " + user
+                + ways(user, kinds).stream()
+                        .map(way -> " " + way.get("id").asText())
+                        .collect(Collectors.joining()));
+        assertThat(ways(user, kinds)).isEmpty();
+    }
+
+    private String say(String user, String... commands) {
+        try (ImapClient imap = imap(user)) {
+            StringBuilder all = new StringBuilder();
+            for (String command : commands) {
+                for (ImapClient.Response line : imap.command(command)) {
+                    all.append(line.text());
+                    line.literals().forEach(bytes -> all.append(new String(bytes, UTF_8)));
+                }
+            }
+            return all.toString();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private String mail(String user) {
+        return say(user, "EXAMINE INBOX", "UID FETCH 1:* BODY[]");
+    }
+
+    private void script(String user, String name, String text) throws IOException {
+        Files.writeString(folder.resolve(name + ".sieve"), text);
+        type("sieve put " + user + " ~/" + name + ".sieve --activate");
+    }
+
+    private JsonNode jmap(String user, String method, String arguments) throws IOException {
+        try (Web web = web().user(user)) {
+            return JsonMappers.DATA
+                    .readTree(web.post("/jmap/api", """
+                    {'using':['urn:ietf:params:jmap:core','urn:ietf:params:jmap:mail',
+                      'urn:ietf:params:jmap:submission','urn:ietf:params:jmap:vacationresponse'],
+                     'methodCalls':[['%s',{'accountId':'%s',%s},'a']]}""".formatted(method, Ids.account(user), arguments))
+                            .body())
+                    .at("/methodResponses/0/1");
+        }
+    }
+
+    private void drain(String sender) {
+        Wait.until("the queue", () -> !type("queue list").contains(sender));
+    }
+
+    @Test
+    void onlyUnlockLiftsALock() throws IOException {
+        String user = user("lena");
+        String app = JsonMappers.DATA
+                .readTree(type("app-password create " + user + " phone --json"))
+                .get("password")
+                .asText();
+        try (ImapClient open = imap(user)) {
+            type("user lock " + user);
+            assertThatThrownBy(() -> open.select("INBOX")).isInstanceOf(IOException.class);
+        }
+        assertThat(type("user disable " + user, "user enable " + user)).contains("still locked");
+        type("tenant suspend acme", "tenant resume acme");
+        for (String password : List.of(PASSWORD, app)) {
+            assertThatThrownBy(() -> ImapClient.login(atNode(143), user, password, Wait.PATIENCE))
+                    .isInstanceOf(RefusedException.class);
+        }
+        assertThat(type("tenant suspend acme", "user unlock " + user)).contains("but still receive-only");
+        type("tenant resume acme");
+        ImapClient.login(atNode(143), user, app, Wait.PATIENCE).close();
+        close(user, "app-password", "password");
+        assertThatThrownBy(() -> imap(user)).isInstanceOf(RefusedException.class);
+    }
+
+    @Test
+    void sharingRestsDuringALockAndEndsWhenClosed() throws IOException {
+        String user = user("sara");
+        String thief = user("tom");
+        receive(user, "secret");
+        String url = say(
+                        user,
+                        "SETACL INBOX " + thief + " lr",
+                        "CREATE INBOX/Below",
+                        "GENURLAUTH \"imap://sara%40acme.example@localhost/INBOX/;uid=1;urlauth=authuser\" INTERNAL")
+                .replaceFirst("(?s).*(imap://[^\" ]+).*", "$1");
+        type("send-as grant " + user + " " + thief);
+        String link = shareCollections(user, thief);
+        String[] kinds = {"send-as", "folder", "urlauth", "calendar", "calendar-link", "address-book"};
+        Wait.until("the shares", () -> working(user, thief, url, link).size() == kinds.length);
+        try (ImapClient open = imap(thief)) {
+            var _ = open.select("Other Users/" + user + "/INBOX");
+            type("user lock " + user);
+            assertThatThrownBy(() -> open.command("FETCH 1 BODY.PEEK[]")).isInstanceOf(IOException.class);
+        }
+        assertThat(working(user, thief, url, link)).isEmpty();
+        assertThat(ways(user, kinds))
+                .extracting(way -> way.at("/origin/protocol").asText())
+                .containsExactly("command-line", "imap", "imap", "imap", "dav", "dav", "dav");
+        assertThat(type("audit " + user + " --json"))
+                .contains(thief + " may use 'INBOX' (lr)", "whoever has the link")
+                .doesNotContain(link.substring(link.lastIndexOf('/') + 1, link.length() - 4));
+        type("user unlock " + user);
+        assertThat(working(user, thief, url, link)).containsExactlyInAnyOrder(kinds);
+        type("user lock " + user);
+        close(user, kinds);
+        type("user unlock " + user);
+        assertThat(working(user, thief, url, link)).isEmpty();
+    }
+
+    /// Returns the path of the calendar's link.
+    private String shareCollections(String user, String reader) throws IOException {
+        try (Web dav = web().user(user)) {
+            String calendar = "/dav/calendars/" + user + "/default/";
+            for (String path : List.of(calendar, "/dav/addressbooks/" + user + "/default/")) {
+                dav.post(
+                        path,
+                        "<share" + APPLE + "><set><href xmlns='DAV:'>mailto:" + reader
+                                + "</href><read/></set></share>");
+            }
+            dav.post(calendar, "<publish-calendar" + APPLE + "/>");
+            return dav.send("PROPFIND", calendar, DavTexts.propfind("<publish-url" + APPLE + "/>"))
+                    .body()
+                    .replaceFirst("(?s).*(/calendar/[^<]+).*", "$1");
+        }
+    }
+
+    private Set<String> working(String user, String thief, String url, String link) {
+        try (Web dav = web().user(thief)) {
+            String owner = DavTexts.propfind("<owner/><displayname/>");
+            Map<String, Boolean> tried = new HashMap<>(Map.of(
+                    "send-as", submit(thief, user, BOB, "hello").equals("accepted"),
+                    "folder", say(thief, "LIST \"\" *").contains(user),
+                    "urlauth", say(thief, "URLFETCH \"" + url + "\"").contains("secret"),
+                    "calendar",
+                            dav.send("PROPFIND", "/dav/calendars/" + thief + "/", owner)
+                                    .body()
+                                    .contains(user),
+                    "address-book",
+                            dav.send("PROPFIND", "/dav/addressbooks/" + thief + "/", owner)
+                                    .body()
+                                    .contains(user),
+                    "calendar-link", dav.send("GET", link, "").status() == 200));
+            tried.values().removeIf(works -> !works);
+            return tried.keySet();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void aLockedUserKeepsAllMailAndSendsNone() throws IOException {
+        String user = user("mia");
+        String thief = user("max");
+        script(user, "inner", "require \"enotify\"; notify \"mailto:" + thief + "\"; discard;");
+        script(user, "main", "require \"include\"; include \"inner\"; if false { redirect \"off@far.example\"; }");
+        jmap(user, "VacationResponse/set", "'update':{'singleton':{'isEnabled':true}}");
+        type("forward set " + user + " " + thief, "user lock " + user);
+        submit(thief, thief, user, "invoice\r\nTo: " + user);
+        drain(thief);
+        assertThat(inbox(thief)).isZero();
+        assertThat(type("forward list"))
+                .contains("by script 'inner', a notification; stopped: the user is locked")
+                .doesNotContain("off@");
+        assertThat(ways(user, "forward", "rule", "out-of-office"))
+                .extracting(way -> way.at("/origin/protocol").asText())
+                .containsExactly("command-line", "command-line", "jmap");
+        close(user, "forward", "rule");
+        type("user unlock " + user);
+        submit(thief, thief, user, "reminder\r\nTo: " + user);
+        assertThat(mail(user)).contains("invoice", "reminder");
+        Wait.until("the reply", () -> mail(thief).contains("Auto: reminder"));
+        close(user, "out-of-office");
+    }
+
+    @Test
+    void scheduledMailIsListedAndCanceled() throws IOException {
+        String user = user("sam");
+        submit(user, user, user, "later");
+        jmap(user, "EmailSubmission/set", """
+                'create':{'s':{'identityId':%s,'emailId':%s,'envelope':{
+                  'mailFrom':{'email':'%s','parameters':{'HOLDFOR':'9000'}},'rcptTo':[{'email':'%s'}]}}}""".formatted(
+                        jmap(user, "Identity/get", "'ids':null").at("/list/0/id"),
+                        jmap(user, "Email/query", "'limit':1").at("/ids/0"),
+                        user,
+                        BOB));
+        assertThat(ways(user, "scheduled-mail").toString()).contains(BOB, "jmap", "127.0.0.1");
+        close(user, "scheduled-mail");
+        assertThat(jmap(user, "EmailSubmission/get", "'ids':null").toString()).contains("canceled");
+    }
+
+    @Test
+    void queuedMailForTheOutsideWaits() throws IOException {
+        String user = user("quin");
+        type("user limit " + user + " 1");
+        for (int i = 0; i < 3; i++) {
+            submit(user, user, "victim@far.example", "spam");
+        }
+        type("user lock " + user, "queue release --sender " + user);
+        Wait.until("the attempt", () -> type("queue list --json").contains("account is locked"));
+    }
+
+    @Test
+    void aBurstMakesOneNoticeThatNoRuleDiverts() throws IOException {
+        String user = user("nina");
+        script(user, "main", "redirect \"" + ANN + "\";");
+        say(user, "SETACL INBOX anyone lr", "DELETEACL INBOX anyone");
+        type("forward set " + user + " " + BOB);
+        long first = ways(user, "rule").getFirst().at("/origin/millis").asLong();
+        long last = ways(user, "forward").getFirst().at("/origin/millis").asLong();
+        type("settings set security-notices " + ((last - first) / 1000 + 1));
+        Wait.until("the notice", () -> inbox(user) > 0);
+        type("settings set security-notices on");
+        assertThat(inbox(user)).isOne();
+        assertThat(mail(user))
+                .contains(
+                        "redirects to " + ANN,
+                        "anyone may use 'INBOX'",
+                        "goes to " + BOB,
+                        "127.0.0.1, imap",
+                        "an administrator");
+    }
+
+    @Test
+    void aDomainStopsForwardsAndRulesToTheOutsideAndKeepsTheMail() throws IOException {
+        String forwards = "fay@strict.example";
+        String redirects = "rae@strict.example";
+        type("domain add strict.example --tenant acme");
+        addUsers(forwards, redirects);
+        type("forward set " + forwards + " " + ZED + " " + BOB);
+        script(redirects, "main", "require \"enotify\"; notify \"mailto:%s\"; redirect \"%s\";".formatted(ZED, ZED));
+        type("domain prop strict.example outside-forwards=deny");
+        for (String user : List.of(forwards, redirects)) {
+            submit(ANN, ANN, user, "confidential");
+        }
+        drain(ZED);
+        for (String user : List.of(forwards, redirects, BOB)) {
+            Wait.until(user, () -> mail(user).contains("confidential"));
+        }
+        assertThat(inbox(ZED)).isZero();
+        assertThat(run("forward set " + redirects + " x@far.example").toString())
+                .contains("does not allow");
+        assertThat(type("forward list")).contains("by script 'main'; stopped: the domain forbids");
+        type("domain prop strict.example outside-forwards=allow");
+        submit(ANN, ANN, forwards, "public");
+        Wait.until("the forward", () -> mail(ZED).contains("public"));
+    }
+
+    @Test
+    void usersCloseTheirOwnWaysAndTheHelpDeskOnlyLocks() throws IOException {
+        String user = user("olga");
+        say(user, "CREATE <b>x", "SETACL <b>x " + BOB + " lr");
+        try (Web browser = web();
+                Web desk = web().token("--scope help-desk")) {
+            browser.post("/sign-in", "address=" + user + "&password=" + PASSWORD);
+            browser.post("/my/forward", "targets=" + BOB + "&password=" + PASSWORD);
+            assertThat(browser.send("GET", "/account/ways", "").body())
+                    .contains("&lt;b&gt;x", "127.0.0.1, console", "goes to " + BOB);
+            for (JsonNode way : ways(user, "password", "folder", "forward")) {
+                browser.post("/account/ways/close", "id=" + way.get("id").asText());
+            }
+            assertThat(ways(user, "password", "folder", "forward"))
+                    .extracting(way -> way.get("kind").asText())
+                    .containsExactly("password");
+            assertThat(browser.send("GET", "/people/user/ways?address=" + BOB, "")
+                            .status())
+                    .isEqualTo(403);
+            assertThat(desk.post("/api/user/lock", "{'address':'" + user + "'}").status())
+                    .isEqualTo(200);
+            assertThat(desk.post("/api/user/unlock", "{'address':'" + user + "'}")
+                            .status())
+                    .isEqualTo(403);
+            type("user unlock " + user);
+            assertThat(browser.send("GET", "/account/ways", "").status()).isEqualTo(303);
+        }
+    }
+}

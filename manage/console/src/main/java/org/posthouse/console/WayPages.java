@@ -1,0 +1,83 @@
+package org.posthouse.console;
+
+import static org.posthouse.admin.Permission.RESET_PASSWORD;
+import static org.posthouse.admin.Permission.VIEW_PEOPLE;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import org.posthouse.admin.Caller;
+import org.posthouse.admin.ClusterView;
+import org.posthouse.admin.SignedIn;
+import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.http.HttpServer;
+import org.posthouse.operations.OperationRequest;
+import org.posthouse.operations.people.AccountWays;
+import org.posthouse.operations.people.ForwardOperations;
+import org.posthouse.operations.people.UserLockOperations;
+
+/// The ways into and out of an account, for its user and for administrators.
+record WayPages(ClusterView cluster) {
+    private static final String OWN = "/account/ways";
+
+    void register(PageRoutes routes) {
+        routes.get("/people/user/ways", RESET_PASSWORD, this::ofUser);
+        routes.get("/addresses/redirects", VIEW_PEOPLE, WayPages::redirects);
+        routes.get(
+                OWN,
+                own((visit, user) -> visit.show(
+                        "myWays",
+                        Map.of(
+                                "user",
+                                user,
+                                "page",
+                                page(visit, runOwn(visit, user, new UserLockOperations.ListWays(user)))))));
+        routes.post(
+                OWN + "/close",
+                own((visit, user) -> visit.redirect(
+                        OWN,
+                        Text.sentence(
+                                runOwn(visit, user, new UserLockOperations.CloseWays(user, List.of(visit.field("id"))))
+                                        .message()))));
+    }
+
+    private void ofUser(Visit visit) throws IOException {
+        User user = PeoplePages.online(visit, cluster);
+        visit.show(
+                "userWays",
+                Map.of("user", user, "page", page(visit, visit.run(new UserLockOperations.ListWays(user.address())))));
+    }
+
+    private static void redirects(Visit visit) {
+        List<ForwardOperations.Row> rules = visit.run(new ForwardOperations.ListAll()).stream()
+                .filter(row -> !row.rule().isEmpty())
+                .toList();
+        visit.show(
+                "redirects", Map.of("page", Paged.matching(visit, rules, row -> row.address() + " " + row.targets())));
+    }
+
+    private static Paged<AccountWays.Listed> page(Visit visit, UserLockOperations.Overview all) {
+        return Paged.matching(
+                visit,
+                all.ways(),
+                way -> way.kind().word() + " " + way.what() + " "
+                        + way.origin().map(origin -> origin.text(all.user())).orElse(""));
+    }
+
+    private static PageRoutes.Page own(BiConsumer<Visit, String> page) {
+        return visit -> {
+            Caller _ = visit.caller();
+            SessionCookie.found(visit.request())
+                    .flatMap(SignedIn::user)
+                    .ifPresentOrElse(
+                            user -> page.accept(visit, user.address()), () -> visit.show("accountNone", Map.of()));
+        };
+    }
+
+    private static <R> R runOwn(Visit visit, String user, OperationRequest<R> request) {
+        PageRequest<R> asked = PageRequest.of(request);
+        return asked.read(
+                visit.operations().runOwn(user, HttpServer.client(visit.request()), asked.name(), asked.arguments()));
+    }
+}

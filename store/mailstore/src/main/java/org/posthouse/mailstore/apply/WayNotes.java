@@ -1,0 +1,146 @@
+package org.posthouse.mailstore.apply;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.posthouse.mail.Rights;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.Mailbox;
+import org.posthouse.mailstore.Memos;
+import org.posthouse.mailstore.index.ByteReader;
+import org.posthouse.mailstore.index.ByteWriter;
+import org.posthouse.mailstore.index.Keys;
+import org.posthouse.mailstore.index.MailboxRow;
+import org.posthouse.mailstore.records.RecordCodec;
+import org.posthouse.mailstore.records.RecordKind;
+import org.posthouse.mailstore.records.RecordLifetime;
+import org.posthouse.wire.Actor;
+
+/// Notes who changes a way into or out of an account, in the log entry that changes it. The store does not look into
+/// the values. The owner turns the notes into origins and audit entries, and removes them.
+public final class WayNotes {
+    /// In order of time.
+    public static final RecordKind<Note> NOTES =
+            RecordKind.ofUser("way/note/", new RecordCodec<>(Note::text, Note::parse), RecordLifetime.TRANSIENT);
+    /// By the note's key, the value before the change. A script is too long to be in one record twice.
+    public static final RecordKind<String> BEFORE =
+            RecordKind.ofUser("way/before/", RecordCodec.TEXT, RecordLifetime.TRANSIENT);
+
+    public static final RecordKind<String> AFTER =
+            RecordKind.ofUser("way/after/", RecordCodec.TEXT, RecordLifetime.TRANSIENT);
+
+    private static final String DUE_TABLE = "ways-due";
+    /// By stored name, the key of a user's last note.
+    public static final RecordKind<String> DUE =
+            RecordKind.ofServer(DUE_TABLE, RecordCodec.TEXT, RecordLifetime.TRANSIENT);
+
+    /// The prefixes of the records that hold ways. Apply depends on them, so a change needs a new level.
+    private static final List<String> PREFIXES = List.of(
+            "dav/grants/", "sieve-source/", "sieve-active", "transient/jmap/scheduled/", "transient/jmap/push/");
+
+    private WayNotes() {}
+
+    public enum Subject {
+        GRANT,
+        URL_KEY,
+        RECORD
+    }
+
+    /// @param key the grantee, or the record's stored key
+    /// @param folderNumber and `folder`: 0 and `""` for a record
+    public record Note(long millis, Actor actor, Subject subject, String key, long folderNumber, String folder) {
+        private String text() {
+            return Base64.getEncoder()
+                    .encodeToString(new ByteWriter()
+                            .number(millis)
+                            .text(actor.user())
+                            .text(actor.protocol())
+                            .text(actor.address())
+                            .text(actor.device())
+                            .text(subject.name())
+                            .text(key)
+                            .number(folderNumber)
+                            .text(folder)
+                            .done());
+        }
+
+        private static Note parse(String text) {
+            ByteReader in = new ByteReader(Base64.getDecoder().decode(text));
+            return new Note(
+                    in.number(),
+                    new Actor(in.text(), in.text(), in.text(), in.text()),
+                    Subject.valueOf(in.text()),
+                    in.text(),
+                    in.number(),
+                    in.text());
+        }
+    }
+
+    static void grant(Work work, MailboxRow folder, String grantee, Rights before, Rights after) {
+        ofFolder(work, folder, Subject.GRANT, grantee, before.letters(), after.letters());
+    }
+
+    /// Only the owner's key signs links.
+    static void urlKey(Work work, MailboxRow folder, String user) {
+        if (user.equals(folder.user)) {
+            ofFolder(work, folder, Subject.URL_KEY, "", "", "made");
+        }
+    }
+
+    private static void ofFolder(
+            Work work, MailboxRow folder, Subject subject, String key, String before, String after) {
+        if (work.actor.isPresent() && !Mailbox.communal(folder.user)) {
+            write(
+                    work,
+                    folder.user,
+                    new Note(
+                            work.meta.timeMillis,
+                            work.actor.get(),
+                            subject,
+                            key,
+                            folder.number(work.meta.origin),
+                            folder.name),
+                    0,
+                    before,
+                    after);
+        }
+    }
+
+    /// To be called before the records are written.
+    static void records(Work work, String user, Action.Remember action) {
+        if (work.actor.isEmpty()) {
+            return;
+        }
+        int count = 0;
+        for (var memo : action.memos().entrySet()) {
+            String key = memo.getKey();
+            if (key.equals("vacation") || PREFIXES.stream().anyMatch(key::startsWith)) {
+                byte[] before = work.rows.get(Keys.named(Keys.MEMO, action.table(), key));
+                write(
+                        work,
+                        user,
+                        new Note(work.meta.timeMillis, work.actor.get(), Subject.RECORD, key, 0, ""),
+                        count++,
+                        before == null ? "" : new String(before, UTF_8),
+                        memo.getValue());
+            }
+        }
+    }
+
+    private static void write(Work work, String user, Note note, int position, String before, String after) {
+        if (before.equals(after)) {
+            return;
+        }
+        HexFormat hex = HexFormat.of();
+        String key = hex.toHexDigits(note.millis) + hex.toHexDigits(work.entryIndex) + hex.toHexDigits(position);
+        SortedMap<String, String> memos = new TreeMap<>(NOTES.putting(key, note));
+        memos.putAll(BEFORE.putting(key, before));
+        memos.putAll(AFTER.putting(key, after));
+        Memos.apply(work, new Action.Remember(Memos.userTable(user), memos));
+        Memos.apply(work, new Action.Remember(DUE_TABLE, new TreeMap<>(DUE.putting(user, key))));
+    }
+}
