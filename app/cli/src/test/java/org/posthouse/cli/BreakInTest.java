@@ -73,12 +73,12 @@ class BreakInTest extends TenantFixture {
 
     private JsonNode jmap(String user, String method, String arguments) throws IOException {
         try (Web web = web().user(user)) {
-            return JsonMappers.DATA
-                    .readTree(web.post("/jmap/api", """
+            String request = """
                     {'using':['urn:ietf:params:jmap:core','urn:ietf:params:jmap:mail',
                       'urn:ietf:params:jmap:submission','urn:ietf:params:jmap:vacationresponse'],
-                     'methodCalls':[['%s',{'accountId':'%s',%s},'a']]}""".formatted(method, Ids.account(user), arguments))
-                            .body())
+                     'methodCalls':[['%s',{'accountId':'%s',%s},'a']]}""".formatted(method, Ids.account(user), arguments);
+            return JsonMappers.DATA
+                    .readTree(web.post("/jmap/api", request).body())
                     .at("/methodResponses/0/1");
         }
     }

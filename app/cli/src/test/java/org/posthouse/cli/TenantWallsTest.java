@@ -66,6 +66,7 @@ class TenantWallsTest extends TenantFixture {
 
     @BeforeAll
     void furnishZebra() throws IOException {
+        type("settings set security-notices off"); // One would change zebra's inbox in a slow run.
         addUsers("zebra-gone@zebra.example");
         type(
                 "resource create vs1/words --type content-scanner --online --property engine=filter"

@@ -14,6 +14,7 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.posthouse.admin.AuditEntry;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.MailSettings;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.change.UpdateRegistry.Write;
@@ -91,6 +92,9 @@ record ImageOrigins(LocalNode node) {
         }
         if (before.user().locked() != after.user().locked()) {
             news.add("The account was " + (after.user().locked() ? "locked" : "unlocked"));
+        }
+        if (after.image().settings().get(MailSettings.SECURITY_NOTICES).isEmpty()) {
+            return;
         }
         // One more than a notice lists, so that it says that there were more.
         int room = WayNotices.LINES_MAX

@@ -240,7 +240,7 @@ public final class WayService implements Feature {
         ReentrantLock turn = turnsByServer.computeIfAbsent(server, _ -> new ReentrantLock(true));
         turn.lock();
         try {
-            return origins.takeNotes();
+            return Actor.runAs(Optional.empty(), origins::takeNotes);
         } finally {
             turn.unlock();
         }

@@ -66,6 +66,7 @@ final class LockSteps {
         send("after-unlock");
         checkAccomplice();
         Retrying.eventually("the user has the mail and a notice", this::checkVictim);
+        scene.operator.run("settings set security-notices on");
     }
 
     private void breakIn() throws IOException {
