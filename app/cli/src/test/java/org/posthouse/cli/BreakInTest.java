@@ -76,9 +76,10 @@ class BreakInTest extends TenantFixture {
             String request = """
                     {'using':['urn:ietf:params:jmap:core','urn:ietf:params:jmap:mail',
                       'urn:ietf:params:jmap:submission','urn:ietf:params:jmap:vacationresponse'],
-                     'methodCalls':[['%s',{'accountId':'%s',%s},'a']]}""".formatted(method, Ids.account(user), arguments);
+                     'methodCalls':[['%s',{'accountId':'%s',%s},'a']]}""";
             return JsonMappers.DATA
-                    .readTree(web.post("/jmap/api", request).body())
+                    .readTree(web.post("/jmap/api", request.formatted(method, Ids.account(user), arguments))
+                            .body())
                     .at("/methodResponses/0/1");
         }
     }

@@ -68,10 +68,14 @@ record ImageWays(ClusterImage image, User user) {
         if (MovingUsers.there(image, user)) {
             return Stream.of(new Found(WayKind.PASSWORD, "old", "the password at the old server"));
         }
+        // An imported hash may have no salt, so its id would let people test guesses.
         return Stream.of(user.passwordHash())
                 .filter(hash -> !hash.isEmpty())
                 .map(hash -> new Found(
-                        WayKind.PASSWORD, hash, "the account's password", new Command.SetPassword(user.address(), "")));
+                        WayKind.PASSWORD,
+                        user.hasImportedHash() ? "imported" : hash,
+                        "the account's password",
+                        new Command.SetPassword(user.address(), "")));
     }
 
     private Stream<Found> singleSignOn() {
