@@ -76,9 +76,10 @@ class BreakInTest extends TenantFixture {
             String request = """
                     {'using':['urn:ietf:params:jmap:core','urn:ietf:params:jmap:mail',
                       'urn:ietf:params:jmap:submission','urn:ietf:params:jmap:vacationresponse'],
-                     'methodCalls':[['%s',{'accountId':'%s',%s},'a']]}""";
+                     'methodCalls':[['%s',{'accountId':'%s',%s},'a']]}
+                    """.formatted(method, Ids.account(user), arguments);
             return JsonMappers.DATA
-                    .readTree(web.post("/jmap/api", request.formatted(method, Ids.account(user), arguments))
+                    .readTree(web.post("/jmap/api", request)
                             .body())
                     .at("/methodResponses/0/1");
         }
