@@ -46,7 +46,7 @@ public final class SieveScripts {
             RecordLifetime.PERMANENT);
 
     /// The id of the active script, under the empty key.
-    static final RecordKind<String> ACTIVE =
+    public static final RecordKind<String> ACTIVE =
             RecordKind.ofUser("sieve-active", RecordCodec.TEXT, RecordLifetime.PERMANENT);
 
     private final MailStore store;
