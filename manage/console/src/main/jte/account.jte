@@ -1,11 +1,10 @@
 @import java.util.List
 @import org.posthouse.http.WebSession
-@import org.posthouse.directory.AppPassword
 @param PageFrame frame
 @param boolean ldap
 @param boolean factor
 @param int recoveryCodes
-@param List<AppPassword> appPasswords
+@param List<AppPasswordRow> appPasswords
 @param List<WebSession> sessions
 @param WebSession current
 @template.layout(frame = frame, title = "Your account", lead = current.name(), body = @`
@@ -37,12 +36,22 @@
     `)
   </div>
   @template.part.card(title = "App passwords", lead = "One for each mail program, so that you can revoke it alone. They do not work on this page.", body = @`
-    @template.part.table(columns = "Name|Created|Actions", empty = appPasswords.isEmpty(),
+    @template.part.table(columns = "Name|Protocols|Created|Last used|Actions", empty = appPasswords.isEmpty(),
         otherwise = factor ? "You have none, and your mail programs need one." : "You have none.", rows = @`
-      @for(AppPassword each : appPasswords)
+      @for(AppPasswordRow row : appPasswords)
+        !{var each = row.password();}
         <tr>
           <td>${each.name()}</td>
-          <td>${frame.time(each.created())}</td>
+          <td>${row.protocols()}</td>
+          <td>${frame.time(each.created())}<br><small>${each.client()}</small></td>
+          <td>
+            @if(row.lastUse().isPresent())
+              !{var use = row.lastUse().get();}
+              ${frame.time(use.at())}<br><small>${use.client()} (${use.protocol()})</small>
+            @else
+              ${row.uses().isPresent() ? "no use recorded" : "unknown"}
+            @endif
+          </td>
           <td>@template.part.rowButton(action = "/account/app-passwords/revoke", submit = "Revoke", name = "name", value = each.name(), confirm = "Revoke this app password?")</td>
         </tr>
       @endfor
@@ -52,6 +61,16 @@
         @template.part.field(label = "Device or program", name = "name")
         @template.part.password()
       </div>
+      <details>
+        <summary>Limit it to some protocols</summary>
+        @template.part.checkbox(label = "Read mail (IMAP)", name = "imap")
+        @template.part.checkbox(label = "Download mail (POP3)", name = "pop3")
+        @template.part.checkbox(label = "Send mail (SMTP)", name = "smtp")
+        @template.part.checkbox(label = "Calendars and contacts (DAV)", name = "dav")
+        @template.part.checkbox(label = "Read and send mail, change settings (JMAP)", name = "jmap")
+        @template.part.checkbox(label = "Change rules (Sieve)", name = "sieve")
+        @template.part.checkbox(label = "Newsgroups (NNTP)", name = "nntp")
+      </details>
     `)
   `)
   @template.part.card(title = "Where you are signed in", body = @`

@@ -123,7 +123,8 @@ public final class JmapRelay {
         String user;
         try {
             credentials = WebCredentials.of(values(http.head(), "Authorization"), values(http.head(), "Cookie"))
-                    .orElseThrow(() -> new HttpRefusal(401, "give a password or token, or sign in"));
+                    .orElseThrow(() -> new HttpRefusal(401, "give a password or token, or sign in"))
+                    .over(http.isDav());
             // Before the body is read: strangers get no room in the spool.
             user = logins.home(credentials, http.connection()).user();
             if (!places.take(user, 1)) {

@@ -76,7 +76,7 @@ final class Locator implements AddressBook {
     @Override
     public Optional<Known> verify(Credentials credentials) throws IOException {
         return verify(credentials, limits.patience())
-                .map(found -> new Known(found.user(), found.signature(), found.generation()));
+                .map(found -> new Known(found.user(), found.signature(), found.generation(), found.device()));
     }
 
     @Override

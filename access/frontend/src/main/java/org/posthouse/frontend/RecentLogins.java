@@ -48,7 +48,7 @@ public final class RecentLogins<T> {
         String secret =
                 switch (credentials) {
                     case Authorization(var given) ->
-                        given.secret().kind() + " " + given.user() + ":"
+                        given.protocol() + " " + given.secret().kind() + " " + given.user() + ":"
                                 + given.secret().text();
                     case Cookie(String text) -> "cookie " + text;
                 };

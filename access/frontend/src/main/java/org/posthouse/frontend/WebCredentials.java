@@ -37,6 +37,11 @@ public sealed interface WebCredentials {
         }
     }
 
+    /// The same, for a request of CalDAV or CardDAV, or else of JMAP.
+    default WebCredentials over(boolean dav) {
+        return this instanceof Authorization(var given) ? new Authorization(given.over(dav ? "dav" : "jmap")) : this;
+    }
+
     /// Empty if there are none, or they are malformed.
     ///
     /// @param authorization and `cookies`: all values of these headers

@@ -7,12 +7,14 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.AccessCommand;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.directory.AppPassword;
+import org.posthouse.directory.AppPasswordUses;
 import org.posthouse.directory.RandomSecrets;
 import org.posthouse.feature.RegistryTable;
 import org.posthouse.wire.JsonMappers;
@@ -83,12 +85,23 @@ public final class Account {
         submit("turn off the second factor", SecondFactors.remove(image(), user));
     }
 
+    /// @param protocols to which it is limited; none for all
     /// @return the app password, which is not kept
-    public String addAppPassword(String password, String name) throws IOException {
+    public String addAppPassword(String password, String name, String... protocols) throws IOException {
         check(password);
         String drawn = RandomSecrets.typable();
-        submit("create an app password", AppPassword.add(image(), user, name, drawn, access.now()));
+        var wanted = new AppPassword.Wanted(name, List.of(protocols), client.getHostAddress());
+        submit("create an app password", AppPassword.add(image(), user, wanted, drawn, access.now()));
         return drawn;
+    }
+
+    /// Returns the last uses of the app passwords; empty if they cannot be read now.
+    public Optional<AppPasswordUses.Uses> appPasswordUses() {
+        try {
+            return Optional.of(AppPasswordUses.of(access.node.calls(), user));
+        } catch (IOException _) {
+            return Optional.empty();
+        }
     }
 
     /// Revokes an app password, and closes the connections that were made with it.

@@ -78,7 +78,8 @@ public final class Authentication {
     private Optional<String> logIn(Credentials credentials) throws IOException, SaslException {
         String said = credentials.user();
         checkAdmitted(said);
-        var attempt = new Login.Attempt(tag, credentials, session.remote(), session.secure());
+        var attempt =
+                new Login.Attempt(tag, credentials.over(session.protocol().name()), session.remote(), session.secure());
         Login.Outcome outcome = session.login().logIn(attempt);
         if (outcome instanceof Login.Serve serve) {
             exchange.succeed(serve.signature());

@@ -31,6 +31,7 @@ public abstract class ClientSession {
     private WireReader in;
     private volatile String user; // also looked at by who reviews sessions
     private long generation; // set before the user
+    private String device = ""; // likewise
     private volatile MailStore store;
     private String counted; // the user under whose name this connection is counted
     private Login.HandOver handedOver;
@@ -212,6 +213,7 @@ public abstract class ClientSession {
 
     private void begin(Login.Serve serve) throws IOException {
         generation = serve.generation();
+        device = serve.device();
         store = seenBy(serve.user(), serve.store());
         user = serve.user();
         requester = new Requester(user, requester.client(), requester.protocol());
@@ -273,6 +275,11 @@ public abstract class ClientSession {
     /// See [Login.Serve].
     final long generation() {
         return generation;
+    }
+
+    /// The name of the app password with which the user logged in, at any owner; else `""`.
+    public final String device() {
+        return device;
     }
 
     /// Where the user's mail is.

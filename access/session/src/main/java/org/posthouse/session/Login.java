@@ -25,7 +25,8 @@ public interface Login {
 
         /// The same for a user whom a token named.
         public Attempt of(String user) {
-            return new Attempt(tag, new Credentials(user, credentials.secret()), remote, secure);
+            return new Attempt(
+                    tag, new Credentials(user, credentials.secret()).over(credentials.protocol()), remote, secure);
         }
     }
 
@@ -37,10 +38,20 @@ public interface Login {
     /// @param user canonical address, the owner of the mailboxes
     /// @param signature the server's, in base64, for a SCRAM proof; else `""`
     /// @param generation of the user's sessions: it rises when those that there are have to end
-    record Serve(String user, MailStore store, String signature, long generation) implements Outcome {
+    /// @param device the name of the app password that was given; else `""`
+    record Serve(String user, MailStore store, String signature, long generation, String device) implements Outcome {
+        public Serve(String user, MailStore store, String signature, long generation) {
+            this(user, store, signature, generation, "");
+        }
+
         /// By a password or a token.
         public Serve(String user, MailStore store) {
             this(user, store, "", 0);
+        }
+
+        /// The same, by the app password of this name.
+        public Serve by(String name) {
+            return new Serve(user, store, signature, generation, name);
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.function.UnaryOperator;
 import org.posthouse.cluster.Certificates;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.directory.AppPassword;
 import org.posthouse.directory.Directory;
 import org.posthouse.directory.Directory.LogIn;
 import org.posthouse.directory.LoginGuard;
@@ -40,10 +41,15 @@ public record MailboxLogin(
         try {
             return switch (guard.logIn(attempt.credentials().from(attempt.remote()))) {
                 case LogIn.Refused() -> new Refused();
-                case LogIn.Accepted(User user, String signature) -> {
+                case LogIn.Accepted(User user, String signature, var appPassword) -> {
                     Outcome here = serve(user, signature);
-                    yield here instanceof Serve
-                            ? remote.route(user, signature, attempt).orElse(here)
+                    // The name goes into tickets, which any node must be able to read.
+                    String device = appPassword
+                            .filter(_ -> image.get().featureLevel() >= ClusterImage.ACCOUNT_SECURITY_LEVEL)
+                            .map(AppPassword::name)
+                            .orElse("");
+                    yield here instanceof Serve serve
+                            ? remote.route(user, signature, attempt).orElse(serve.by(device))
                             : here;
                 }
             };

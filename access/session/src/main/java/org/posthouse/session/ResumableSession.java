@@ -246,7 +246,8 @@ public final class ResumableSession {
     void renew(TicketRule rule, Instant now) {
         if (renewable && ticket.due(rule, now)) {
             renewable = false;
-            ticket = Tickets.Ticket.of(ticket.user(), id, session.generation(), rule, now);
+            ticket = Tickets.Ticket.of(ticket.user(), id, session.generation(), rule, now)
+                    .by(ticket.device());
             Thread.ofVirtual().name("ticket").start(() -> {
                 try {
                     sendTicket();

@@ -191,11 +191,12 @@ public abstract class SessionServer {
             session.relayed()
                     .under(
                             Tickets.Ticket.of(
-                                    serve.user(),
-                                    session.relayed().id(),
-                                    serve.generation(),
-                                    session.login().tickets(),
-                                    clock.instant()),
+                                            serve.user(),
+                                            session.relayed().id(),
+                                            serve.generation(),
+                                            session.login().tickets(),
+                                            clock.instant())
+                                    .by(serve.device()),
                             Tickets.makeKey(
                                     serve.store(), serve.user(), rules.times().commit()));
             outcome = session.logIn(attempt, serve);
@@ -251,7 +252,14 @@ public abstract class SessionServer {
         serve(
                 new ClientSession.Origin(this, login, stream, stream.remote(), stream.secure(), relayed),
                 conversation -> {
-                    conversation.session().resume(new Login.Serve(serve.user(), serve.store(), "", generation));
+                    conversation
+                            .session()
+                            .resume(new Login.Serve(
+                                    serve.user(),
+                                    serve.store(),
+                                    "",
+                                    generation,
+                                    said.get().device()));
                     return conversation.resume(from);
                 });
     }

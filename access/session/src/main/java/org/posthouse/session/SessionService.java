@@ -70,7 +70,8 @@ public final class SessionService implements LinkService {
         Served served = here.orElse(new Served(elsewhere, _ -> notHere));
         var attempt = new Login.Attempt(
                 opening.field("tag"),
-                new Credentials(opening.field("user"), Secret.of(opening.field("kind"), opening.field("secret"))),
+                new Credentials(opening.field("user"), Secret.of(opening.field("kind"), opening.field("secret")))
+                        .over(served.server().protocol().name()),
                 address(opening.field("remote")),
                 Boolean.parseBoolean(opening.field("secure")));
         served.server().serve(stream, served.login(), attempt, from.peer());

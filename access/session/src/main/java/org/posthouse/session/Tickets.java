@@ -22,7 +22,7 @@ import org.posthouse.mailstore.MailStore;
 /// hundred times as much.
 ///
 /// As text: version, user, session, generation, expiry and signature, with dots between them. That of the unsigned way
-/// ([TicketRule]) lacks generation and expiry.
+/// ([TicketRule]) lacks generation and expiry. After a login with an app password, its name precedes the signature.
 public final class Tickets {
     /// How long one is good.
     public static final Duration LIFE = Duration.ofHours(2);
@@ -31,6 +31,7 @@ public final class Tickets {
     public static final Duration RENEWED_AFTER = Duration.ofMinutes(30);
 
     private static final String VERSION = "3";
+    private static final String DEVICE_VERSION = "4";
     private static final String UNSIGNED_VERSION = "2";
 
     /// Whose access key to INBOX it is: nobody's who logs in, for it is no address.
@@ -44,7 +45,16 @@ public final class Tickets {
     /// @param session the session's id
     /// @param generation see [Login.Serve]
     /// @param expires seconds since 1970; 0 for a ticket of the unsigned way
-    record Ticket(String user, UUID session, long generation, long expires) {
+    /// @param device see [Login.Serve]
+    record Ticket(String user, UUID session, long generation, long expires, String device) {
+        Ticket(String user, UUID session, long generation, long expires) {
+            this(user, session, generation, expires, "");
+        }
+
+        Ticket by(String name) {
+            return new Ticket(user, session, generation, expires, name);
+        }
+
         /// One that is given now.
         static Ticket of(String user, UUID session, long generation, TicketRule rule, Instant now) {
             return rule == TicketRule.GIVE_UNSIGNED
@@ -87,16 +97,22 @@ public final class Tickets {
     static Optional<Ticket> read(String text) {
         String[] parts = text.split("\\.", -1);
         boolean unsignedWay = parts.length == 4 && parts[0].equals(UNSIGNED_VERSION);
-        if (!unsignedWay && !(parts.length == 6 && parts[0].equals(VERSION))) {
+        boolean withDevice = parts.length == 7 && parts[0].equals(DEVICE_VERSION);
+        if (!unsignedWay && !withDevice && !(parts.length == 6 && parts[0].equals(VERSION))) {
             return Optional.empty();
         }
         try {
-            String user = new String(Base64.getUrlDecoder().decode(parts[1]), StandardCharsets.UTF_8);
+            String user = decode(parts[1]);
             UUID session = UUID.fromString(parts[2]);
             return Optional.of(
                     unsignedWay
                             ? new Ticket(user, session, 0, 0)
-                            : new Ticket(user, session, Long.parseLong(parts[3]), Long.parseLong(parts[4])));
+                            : new Ticket(
+                                    user,
+                                    session,
+                                    Long.parseLong(parts[3]),
+                                    Long.parseLong(parts[4]),
+                                    withDevice ? decode(parts[5]) : ""));
         } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
@@ -118,11 +134,21 @@ public final class Tickets {
     ///
     /// @param frontEnd the peer's name to which it is given
     static String signed(byte[] key, Ticket ticket, String frontEnd) {
-        String user = Base64.getUrlEncoder().encodeToString(ticket.user.getBytes(StandardCharsets.UTF_8));
-        String whose = "." + user + "." + ticket.session;
+        String whose = "." + encode(ticket.user) + "." + ticket.session;
+        String expiring = whose + "." + ticket.generation + "." + ticket.expires;
         String said = ticket.unsignedWay()
                 ? UNSIGNED_VERSION + whose
-                : VERSION + whose + "." + ticket.generation + "." + ticket.expires;
+                : ticket.device.isEmpty()
+                        ? VERSION + expiring
+                        : DEVICE_VERSION + expiring + "." + encode(ticket.device);
         return said + "." + AccessKeys.token(key, said + " for " + frontEnd);
+    }
+
+    private static String encode(String text) {
+        return Base64.getUrlEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static String decode(String part) {
+        return new String(Base64.getUrlDecoder().decode(part), StandardCharsets.UTF_8);
     }
 }

@@ -132,10 +132,11 @@ final class AuthCommand {
             throws IOException, SaslException {
         checkAdmitted(session, gate, credentials.user());
         InetSocketAddress remote = session.conversation().remote();
-        return switch (session.reception().authenticate(credentials.from(remote))) {
-            case Reception.Login.Accepted(String user, String signature, long generation) -> {
+        return switch (session.reception().authenticate(credentials.from(remote).over("smtp"))) {
+            case Reception.Login.Accepted(String user, String signature, long generation, String device) -> {
                 exchange.succeed(signature);
                 session.user(user, generation);
+                session.device(device);
                 gate.succeeded(credentials.user(), user);
                 yield new Answer(235, "2.7.0", "welcome");
             }

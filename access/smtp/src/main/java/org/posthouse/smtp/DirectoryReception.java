@@ -185,7 +185,8 @@ abstract sealed class DirectoryReception implements Reception permits StoreRecep
                     : new Login.Accepted(
                             known.get().user(),
                             known.get().signature(),
-                            known.get().generation());
+                            known.get().generation(),
+                            known.get().device());
         } catch (IOException e) {
             LOG.warn("cannot verify the login of {}: {}", credentials.user(), e.toString());
             return new Login.Unavailable();

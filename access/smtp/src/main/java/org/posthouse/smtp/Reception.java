@@ -102,10 +102,11 @@ public interface Reception {
         /// @param user canonical address
         /// @param signature the server's, in base64, for a SCRAM proof; else `""`
         /// @param generation of the user's sessions, see [Reception#signedIn]
-        record Accepted(String user, String signature, long generation) implements Login {
+        /// @param device the name of the app password that was given; else `""`
+        record Accepted(String user, String signature, long generation, String device) implements Login {
             /// Where nobody is ever signed out.
             public Accepted(String user, String signature) {
-                this(user, signature, DirectoryClient.NO_GENERATION);
+                this(user, signature, DirectoryClient.NO_GENERATION, "");
             }
         }
 

@@ -46,6 +46,7 @@ final class SmtpSession {
     private boolean extended; // EHLO or LHLO, not HELO
     private String user; // canonical address, null before AUTH
     private long generation; // of the user's sessions, at AUTH
+    private String device = "";
     private IncomingPolicy policy = IncomingPolicy.NONE;
     private int failedLogins;
     private MailTransaction transaction; // null outside
@@ -293,6 +294,15 @@ final class SmtpSession {
     void user(String address, long itsGeneration) {
         user = address;
         generation = itsGeneration;
+    }
+
+    /// The name of the app password that was given at AUTH; else `""`.
+    String device() {
+        return device;
+    }
+
+    void device(String name) {
+        device = name;
     }
 
     /// What is said to a user who may send nothing any more, or of whom that is not known; else null.

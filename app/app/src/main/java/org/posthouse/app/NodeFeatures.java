@@ -29,6 +29,7 @@ import org.posthouse.delivery.rules.SieveRules;
 import org.posthouse.delivery.rules.VacationReplies;
 import org.posthouse.delivery.trace.TraceKeeper;
 import org.posthouse.delivery.trace.TraceService;
+import org.posthouse.directory.AppPasswordUses;
 import org.posthouse.directory.DirectoryService;
 import org.posthouse.directory.KeyFileTokens;
 import org.posthouse.directory.NodeProviders;
@@ -167,6 +168,7 @@ final class NodeFeatures {
         features.add(new PasswordService(node, people.guard()));
         features.add(new UserUpkeep(node));
         usage = features.add(new UsageService(node, people.guard()));
+        features.add(new AppPasswordUses(node, people.guard()));
         features.add(new ImportCalls(node));
         features.add(new MailTransfers(node));
         features.add(new NodeMoves(node, () -> features.ofType(Feature.class)));

@@ -64,10 +64,11 @@ public interface AddressBook {
     /// @param user canonical address
     /// @param signature the server's, in base64, for a SCRAM proof; else `""`
     /// @param generation of the user's sessions, see [AddressBook#signedIn]
-    record Known(String user, String signature, long generation) {
+    /// @param device the name of the app password that was given; else `""`
+    record Known(String user, String signature, long generation, String device) {
         /// Where nobody is ever signed out.
         public Known(String user, String signature) {
-            this(user, signature, DirectoryClient.NO_GENERATION);
+            this(user, signature, DirectoryClient.NO_GENERATION, "");
         }
     }
 }

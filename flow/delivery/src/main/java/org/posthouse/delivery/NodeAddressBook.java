@@ -2,7 +2,6 @@ package org.posthouse.delivery;
 
 import java.io.IOException;
 import java.util.Optional;
-import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.directory.Delegates;
 import org.posthouse.directory.Directory;
 import org.posthouse.directory.LoginGuard;
@@ -29,8 +28,9 @@ public record NodeAddressBook(Directory directory, LoginGuard guard) implements 
     @Override
     public Optional<Known> verify(Sasl.Credentials credentials) throws IOException {
         Directory.LogIn outcome = guard.logIn(credentials);
-        return outcome instanceof Directory.LogIn.Accepted(DirectoryImage.User user, String signature)
-                ? Optional.of(new Known(user.address(), signature, user.generation()))
+        return outcome instanceof Directory.LogIn.Accepted right
+                ? Optional.of(new Known(
+                        right.user().address(), right.signature(), right.user().generation(), right.device()))
                 : Optional.empty();
     }
 

@@ -10,7 +10,6 @@ import org.posthouse.admin.ClientSettings;
 import org.posthouse.admin.SignedIn;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
-import org.posthouse.directory.AppPassword;
 import org.posthouse.http.Account;
 import org.posthouse.http.HttpServer;
 import org.posthouse.http.Problem;
@@ -50,7 +49,8 @@ record AccountPages(PageRoutes routes, Access access) {
                         visit,
                         "Your app password",
                         "Enter it in your mail program in place of your password, with the hyphens.",
-                        List.of(account.addAppPassword(visit.secret("password"), visit.field("name"))),
+                        List.of(account.addAppPassword(
+                                visit.secret("password"), visit.field("name"), AppPasswordRow.ticked(visit))),
                         HOME)));
         routes.post(HOME + "/app-passwords/revoke", own((visit, account) -> {
             SessionCookie.set(visit, account.revokeAppPassword(visit.field("name")));
@@ -137,7 +137,7 @@ record AccountPages(PageRoutes routes, Access access) {
                         "ldap", user.ldap().isPresent(),
                         "factor", SecondFactors.has(image, user),
                         "recoveryCodes", SecondFactors.recoveryCodes(image, user),
-                        "appPasswords", AppPassword.of(image.registry(), user),
+                        "appPasswords", AppPasswordRow.of(image, account),
                         "sessions", WebSession.of(image, user, access.now()),
                         "current",
                                 SessionCookie.found(visit.request())

@@ -1,5 +1,6 @@
 package org.posthouse.directory;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -19,10 +20,30 @@ import org.posthouse.wire.LogText;
 /// @param created in milliseconds since 1970
 /// @param passwordHash of [RandomSecrets#hash]
 /// @param credential for SCRAM, with the salt of the main password: a client is told the salt before it proves anything
-public record AppPassword(String name, long created, String passwordHash, String credential) {
+/// @param protocols those of [#PROTOCOLS] to which it is limited; empty for all
+/// @param client the IP address from which it was made; `""` at the command line, or if it is not known
+public record AppPassword(
+        String name,
+        long created,
+        String passwordHash,
+        String credential,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> protocols,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String client) {
+    public static final List<String> PROTOCOLS = List.of("imap", "pop3", "smtp", "jmap", "dav", "sieve", "nntp");
+
     private static final int PER_USER_MAX = 20;
     private static final int NAME_CHARS_MAX = 60;
     static final RegistryTable<AppPassword> TABLE = new RegistryTable<>(UserRecords.APP_PASSWORDS, AppPassword.class);
+
+    public AppPassword {
+        protocols = protocols == null ? List.of() : protocols;
+        client = client == null ? "" : client;
+    }
+
+    /// What somebody asks for.
+    ///
+    /// @param protocols as typed
+    public record Wanted(String name, List<String> protocols, String client) {}
 
     /// A user's, by name.
     public static List<AppPassword> of(Registry registry, User user) {
@@ -31,11 +52,23 @@ public record AppPassword(String name, long created, String passwordHash, String
                 .toList();
     }
 
+    /// The command that adds one for all protocols.
+    public static UpdateRegistry add(ClusterImage image, User user, String name, String password, long now) {
+        return add(image, user, new Wanted(name, List.of(), ""), password, now);
+    }
+
     /// The command that adds one.
     ///
     /// @param password of [RandomSecrets#typable]
-    /// @throws IllegalArgumentException if the name is bad or taken, or there are too many
-    public static UpdateRegistry add(ClusterImage image, User user, String name, String password, long now) {
+    /// @throws IllegalArgumentException if the name is bad or taken, a protocol is unknown, or there are too many
+    public static UpdateRegistry add(ClusterImage image, User user, Wanted wanted, String password, long now) {
+        String name = wanted.name();
+        List<String> protocols = parse(wanted.protocols());
+        boolean upgraded = image.featureLevel() >= ClusterImage.ACCOUNT_SECURITY_LEVEL;
+        if (!protocols.isEmpty() && !upgraded) {
+            throw new IllegalArgumentException("limiting an app password needs this release on all nodes;"
+                    + " then run 'posthouse upgrade --finish'");
+        }
         if (name.isBlank()
                 || name.length() > NAME_CHARS_MAX
                 || !LogText.escaped(name).equals(name)) {
@@ -56,8 +89,33 @@ public record AppPassword(String name, long created, String passwordHash, String
                 name.strip(),
                 now,
                 RandomSecrets.hash(password),
-                ScramCredential.of(password, salt).text());
+                ScramCredential.of(password, salt).text(),
+                protocols,
+                upgraded ? wanted.client() : "");
         return UpdateRegistry.of("", TABLE.put(key(user, name), added).ifUnchanged(image.registry()));
+    }
+
+    private static List<String> parse(List<String> typed) {
+        List<String> words = typed.stream()
+                .map(word -> word.strip().toLowerCase(Locale.ROOT))
+                .toList();
+        for (String word : words) {
+            if (!PROTOCOLS.contains(word)) {
+                throw new IllegalArgumentException(
+                        "unknown protocol " + LogText.quoted(word) + "; use " + String.join(", ", PROTOCOLS));
+            }
+        }
+        return PROTOCOLS.stream().filter(words::contains).toList();
+    }
+
+    /// A limited password does not work for a login whose protocol is not known.
+    boolean allows(String protocol) {
+        return protocols.isEmpty() || protocols.contains(protocol);
+    }
+
+    /// Tells it from an earlier one of the same name.
+    String id() {
+        return created + " " + name;
     }
 
     /// The command that revokes one.
@@ -77,9 +135,11 @@ public record AppPassword(String name, long created, String passwordHash, String
     /// Empty unless the secret is one of the user's app passwords.
     static Optional<LogIn> logIn(Registry registry, User user, Secret secret) {
         return of(registry, user).stream()
-                .flatMap(each -> each.signature(secret).stream())
-                .findFirst()
-                .map(signature -> new LogIn.Accepted(user, signature));
+                .flatMap(each -> each
+                        .signature(secret)
+                        .<LogIn>map(signature -> new LogIn.Accepted(user, signature, Optional.of(each)))
+                        .stream())
+                .findFirst();
     }
 
     private Optional<String> signature(Secret secret) {

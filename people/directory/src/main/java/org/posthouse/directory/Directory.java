@@ -2,6 +2,7 @@ package org.posthouse.directory;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.UserRecords;
 import org.posthouse.feature.RegistryTable;
+import org.posthouse.login.Sasl.Credentials;
 import org.posthouse.login.SaslPrep;
 import org.posthouse.login.ScramSalt;
 import org.posthouse.login.Secret;
@@ -51,10 +53,20 @@ public final class Directory {
         /// Right.
         ///
         /// @param signature the server's, in base64, for a SCRAM proof; else `""`
-        record Accepted(User user, String signature) implements LogIn {
+        /// @param appPassword the one that was given. [LoginGuard] checks its protocols.
+        record Accepted(User user, String signature, Optional<AppPassword> appPassword) implements LogIn {
+            public Accepted(User user, String signature) {
+                this(user, signature, Optional.empty());
+            }
+
             /// By a password or a token.
             public Accepted(User user) {
                 this(user, "");
+            }
+
+            /// Returns the name of the app password, or `""` if none was given.
+            public String device() {
+                return appPassword.map(AppPassword::name).orElse("");
             }
         }
 
@@ -200,11 +212,15 @@ public final class Directory {
     /// @param name the user's address, or an alias that leads to one user; with a token it may be `""`
     /// @throws IOException if the answer would be negative and the newest image cannot be had: try again later
     public LogIn logIn(String name, Secret secret) throws IOException {
+        return logIn(new Credentials(name, secret));
+    }
+
+    LogIn logIn(Credentials credentials) throws IOException {
+        String name = credentials.user();
+        Secret secret = credentials.secret();
         if (secret instanceof Secret.BearerToken(String token)) {
             awaitDirectory();
-            Optional<String> issuedFor = AppPasswordIndex.mayBeOne(token) ? appPasswordOwner(token) : Optional.empty();
-            issuedFor = issuedFor.or(() -> tokens.user(token));
-            return issuedFor.isEmpty() ? new LogIn.Refused() : logInByToken(name, issuedFor.get());
+            return logInByToken(name, token, credentials.client());
         }
         try {
             LogIn outcome = logIn(name, (_, user) -> acceptAny(user, secret), () -> waste(secret));
@@ -229,15 +245,24 @@ public final class Directory {
     }
 
     /// The token's user is who logs in; the name, if there is one, must be of the same.
-    private LogIn logInByToken(String name, String issuedFor) throws IOException {
+    private LogIn logInByToken(String name, String token, Optional<InetAddress> client) throws IOException {
+        Optional<String> owner = AppPasswordIndex.mayBeOne(token) ? appPasswordOwner(token) : Optional.empty();
+        Optional<String> issuedFor = owner.or(() -> tokens.user(token));
+        if (issuedFor.isEmpty()) {
+            return new LogIn.Refused();
+        }
         Check check = (image, user) -> {
             if (!name.isEmpty() && !user(image, name).equals(Optional.of(user))) {
                 return new LogIn.Refused();
             }
             requireKnownState(user);
-            return new LogIn.Accepted(user);
+            if (owner.isPresent()) {
+                return AppPassword.logIn(registry.get(), user, new Secret.Password(token))
+                        .orElseGet(LogIn.Refused::new);
+            }
+            return tokens.admits(user, token, client) ? new LogIn.Accepted(user) : new LogIn.Refused();
         };
-        return logIn(issuedFor, check, () -> {});
+        return logIn(issuedFor.get(), check, () -> {});
     }
 
     /// For logins that the LDAP directory does not check itself.
@@ -352,7 +377,6 @@ public final class Directory {
         Optional<LogIn> byApp = AppPassword.logIn(registry.get(), user, secret);
         if (byApp.isPresent()) {
             requireKnownState(user);
-            LoginNotes.add("it is an app password");
             return byApp.get();
         }
         if (registry.get().get(UserRecords.SECOND_FACTORS, user.storedAs()).isPresent()) {

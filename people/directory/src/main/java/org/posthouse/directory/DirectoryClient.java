@@ -49,7 +49,8 @@ public final class DirectoryClient {
     ///
     /// @param signature the server's, in base64, for a SCRAM proof; else `""`
     /// @param generation of the user's sessions; [#NO_GENERATION] if the node does not say
-    public record Verified(String virtualServer, String user, String signature, long generation) {}
+    /// @param device the name of the app password that was given; else `""`
+    public record Verified(String virtualServer, String user, String signature, long generation, String device) {}
 
     /// Asks a node where an address leads.
     ///
@@ -105,10 +106,10 @@ public final class DirectoryClient {
     /// @throws IOException if this node cannot say now: ask another, or later
     public static Optional<Verified> verify(Link node, Credentials credentials, Duration deadline) throws IOException {
         String[] words =
-                DirectoryService.VERIFY.within(deadline).ask(node, credentials).split(" ", 5);
-        long generation = words.length == 5 ? Long.parseLong(words[4]) : NO_GENERATION;
+                DirectoryService.VERIFY.within(deadline).ask(node, credentials).split(" ", 6);
+        long generation = words.length >= 5 ? Long.parseLong(words[4]) : NO_GENERATION;
         return words[0].equals("accepted")
-                ? Optional.of(new Verified(words[1], words[2], words[3], generation))
+                ? Optional.of(new Verified(words[1], words[2], words[3], generation, words.length == 6 ? words[5] : ""))
                 : Optional.empty();
     }
 

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.feature.Feature;
@@ -26,6 +27,7 @@ public record DirectoryService(Directory directory, LoginGuard guard) implements
     static final String GRANTED = "granted";
 
     private static final String CLIENT = "client";
+    private static final String PROTOCOL = "protocol";
     private static final String DELEGATE = "delegate";
     private static final Codec<Boolean> YES_NO = Codec.text(String::valueOf, Boolean::valueOf);
 
@@ -87,9 +89,7 @@ public record DirectoryService(Directory directory, LoginGuard guard) implements
                 LOCATE.answeredBy((_, asked) -> asked.delegate().isPresent()
                         ? delegated(directory.delegated(asked.delegate().get(), asked.address()))
                         : located(directory.resolve(asked.address()))),
-                // A front end that names no client is of an earlier release, and cannot read the generation.
-                VERIFY.answeredBy((caller, credentials) ->
-                        verified(guard.logIn(credentials), caller.fields().containsKey(CLIENT))),
+                VERIFY.answeredBy((caller, credentials) -> verified(guard.logIn(credentials), caller.fields())),
                 SALT.answeredBy((_, user) -> directory.salt(user)),
                 MAY_POST.answeredBy(
                         (_, post) -> directory.redirects().mayPost(post.list(), post.sender(), post.account())),
@@ -125,9 +125,12 @@ public record DirectoryService(Directory directory, LoginGuard guard) implements
                 .client()
                 .map(address -> address.getHostAddress().replaceFirst("%.*", ""))
                 .orElse("");
-        return new RequestCodec.Encoded(
-                Map.of("user", credentials.user(), "kind", secret.kind(), CLIENT, client),
-                secret.text().getBytes(StandardCharsets.UTF_8));
+        Map<String, String> fields =
+                new TreeMap<>(Map.of("user", credentials.user(), "kind", secret.kind(), CLIENT, client));
+        if (!credentials.protocol().isEmpty()) {
+            fields.put(PROTOCOL, credentials.protocol());
+        }
+        return new RequestCodec.Encoded(fields, secret.text().getBytes(StandardCharsets.UTF_8));
     }
 
     private static Credentials credentials(Opening head, byte[] request) {
@@ -136,7 +139,8 @@ public record DirectoryService(Directory directory, LoginGuard guard) implements
                 Secret.of(head.field("kind"), new String(request, StandardCharsets.UTF_8)),
                 Optional.ofNullable(head.fields().get(CLIENT))
                         .filter(text -> !text.isEmpty())
-                        .map(InetAddress::ofLiteral));
+                        .map(InetAddress::ofLiteral),
+                head.fields().getOrDefault(PROTOCOL, ""));
     }
 
     private static ScramSalt salt(String answer) throws IOException {
@@ -148,11 +152,17 @@ public record DirectoryService(Directory directory, LoginGuard guard) implements
         }
     }
 
-    private static String verified(Directory.LogIn logIn, boolean withGeneration) {
+    /// Front ends of earlier releases cannot read all of it: the generation unless they name the client, and the app
+    /// password unless they name the protocol.
+    private static String verified(Directory.LogIn logIn, Map<String, String> asked) {
         return switch (logIn) {
-            case Directory.LogIn.Accepted(User user, String signature) ->
+            case Directory.LogIn.Accepted(User user, String signature, var appPassword) ->
                 "accepted " + user.virtualServer() + " " + user.address() + " " + signature
-                        + (withGeneration ? " " + user.generation() : "");
+                        + (asked.containsKey(CLIENT) ? " " + user.generation() : "")
+                        + appPassword
+                                .filter(_ -> asked.containsKey(PROTOCOL))
+                                .map(given -> " " + given.name())
+                                .orElse("");
             case Directory.LogIn.Refused() -> "refused";
         };
     }

@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.posthouse.cluster.directory.DirectoryImage.User;
@@ -20,6 +21,7 @@ import org.posthouse.login.LoginSuccess;
 import org.posthouse.login.LoginThrottle;
 import org.posthouse.login.Sasl.Credentials;
 import org.posthouse.login.Secret;
+import org.posthouse.wire.LogText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +37,7 @@ public final class LoginGuard {
     private final LoginThrottle throttle;
     private final LoginThrottle tests; // limits password tests as a front end limits one client
     private volatile Consumer<User> loggedIn = _ -> {};
+    private volatile BiConsumer<LogIn.Accepted, Credentials> appPasswordUsed = (_, _) -> {};
     private final Consumer<LoginSuccess> others;
     private final String salt = UUID.randomUUID().toString();
     private final Map<String, Account> accounts = new ConcurrentHashMap<>(); // of users only
@@ -70,10 +73,30 @@ public final class LoginGuard {
         loggedIn = listener;
     }
 
-    /// As [Directory#logIn].
+    /// The same for logins with an app password.
+    void onAppPassword(BiConsumer<LogIn.Accepted, Credentials> listener) {
+        appPasswordUsed = listener;
+    }
+
+    /// As [Directory#logIn], but an app password works only for its protocols.
     public LogIn logIn(Credentials credentials) throws IOException {
         LogIn outcome = throttled(credentials);
         if (outcome instanceof LogIn.Accepted accepted) {
+            if (accepted.appPassword().isPresent()) {
+                AppPassword given = accepted.appPassword().get();
+                if (!given.allows(credentials.protocol())) {
+                    LOG.info(
+                            "Login of {} refused: the app password {} is limited to {}, and was given for {}",
+                            accepted.user().address(),
+                            LogText.quoted(given.name()),
+                            String.join(", ", given.protocols()),
+                            credentials.protocol().isEmpty()
+                                    ? "an unknown protocol; upgrade the front end"
+                                    : LogText.escaped(credentials.protocol()));
+                    return new LogIn.Refused();
+                }
+                appPasswordUsed.accept(accepted, credentials);
+            }
             loggedIn.accept(accepted.user());
         }
         return outcome;
@@ -111,6 +134,11 @@ public final class LoginGuard {
         try {
             LogIn outcome =
                     ScopedValue.where(LoginNotes.CURRENT, notes).call(() -> check(account, user, NOWHERE, credentials));
+            if (outcome instanceof LogIn.Accepted right && right.appPassword().isPresent()) {
+                List<String> only = right.appPassword().get().protocols();
+                notes.addFirst(
+                        "it is an app password" + (only.isEmpty() ? "" : ", only for " + String.join(", ", only)));
+            }
             boolean accepted = outcome instanceof LogIn.Accepted;
             return new PasswordCheck(
                     user,
@@ -124,7 +152,7 @@ public final class LoginGuard {
     private LogIn throttled(Credentials credentials) throws IOException {
         Optional<String> user = directory.named(credentials.user()).map(User::address);
         if (user.isEmpty() || credentials.secret() instanceof Secret.BearerToken) {
-            return directory.logIn(credentials.user(), credentials.secret());
+            return directory.logIn(credentials);
         }
         InetAddress client = credentials.client().orElse(NOWHERE);
         Account account = accounts.computeIfAbsent(user.get(), _ -> new Account());

@@ -22,7 +22,12 @@ public final class Sasl {
     ///
     /// @param user `""` where a token says it
     /// @param client from where, if that is known
-    public record Credentials(String user, Secret secret, Optional<InetAddress> client) {
+    /// @param protocol for which the client logs in, such as `imap`; `""` if it is not known
+    public record Credentials(String user, Secret secret, Optional<InetAddress> client, String protocol) {
+        public Credentials(String user, Secret secret, Optional<InetAddress> client) {
+            this(user, secret, client, "");
+        }
+
         /// As a mechanism gives them.
         public Credentials(String user, Secret secret) {
             this(user, secret, Optional.empty());
@@ -30,7 +35,13 @@ public final class Sasl {
 
         /// The same, of a client at this address; null if it has none.
         public Credentials from(InetSocketAddress remote) {
-            return new Credentials(user, secret, Optional.ofNullable(remote).map(InetSocketAddress::getAddress));
+            return new Credentials(
+                    user, secret, Optional.ofNullable(remote).map(InetSocketAddress::getAddress), protocol);
+        }
+
+        /// The same, for a protocol.
+        public Credentials over(String name) {
+            return new Credentials(user, secret, client, name);
         }
 
         /// Leaves out the secret.

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.posthouse.dav.DavRoute;
 import org.posthouse.frontend.JmapRelay;
 import org.posthouse.frontend.RecentLogins;
 import org.posthouse.frontend.WebCredentials;
@@ -36,7 +37,7 @@ final class OwnerLogins {
     /// Passwords are remembered briefly, or LDAP would be asked at every request. A change to the user counts at once.
     private final RecentLogins<Checked> passwords = new RecentLogins<>(Duration.ofMinutes(1));
 
-    private record Checked(String user, long generation) {}
+    private record Checked(String user, long generation, String device) {}
 
     OwnerLogins(WebmailSignIn sessions) {
         this.sessions = sessions;
@@ -47,7 +48,8 @@ final class OwnerLogins {
         WebCredentials credentials = WebCredentials.of(
                         request.headers().all(HeaderNames.AUTHORIZATION, List::of),
                         request.headers().all(HeaderNames.COOKIE, List::of))
-                .orElseThrow(() -> new Problem(401, "give a password or token, or sign in"));
+                .orElseThrow(() -> new Problem(401, "give a password or token, or sign in"))
+                .over(DavRoute.serves(request));
         requireOwnSite(request, credentials);
         Login login = arrival.served().login();
         Login.Serve user =
@@ -64,7 +66,12 @@ final class OwnerLogins {
             case Cookie(String secret) -> CredentialNames.ofCookie(secret);
         };
         JmapCaller caller = new JmapCaller(
-                user.user(), user.store(), HttpServer.client(request), credentials instanceof Cookie, name);
+                user.user(),
+                user.store(),
+                HttpServer.client(request),
+                credentials instanceof Cookie,
+                name,
+                user.device());
         return new MailVisit(request, response, caller, arrival, signedOut);
     }
 
@@ -89,7 +96,8 @@ final class OwnerLogins {
         Optional<Checked> checked =
                 passwords.get(authorization, client).filter(last -> !login.signedOut(last.user, last.generation));
         if (checked.isPresent()) {
-            return login.goOn(checked.get().user);
+            Login.Outcome again = login.goOn(checked.get().user);
+            return again instanceof Login.Serve serve ? serve.by(checked.get().device) : again;
         }
         Login.Outcome outcome = login.logIn(new Login.Attempt(
                 "",
@@ -97,7 +105,7 @@ final class OwnerLogins {
                 arrival.stream().remote(),
                 arrival.stream().secure()));
         if (outcome instanceof Login.Serve serve && !authorization.bearer()) {
-            passwords.keep(authorization, client, new Checked(serve.user(), serve.generation()));
+            passwords.keep(authorization, client, new Checked(serve.user(), serve.generation(), serve.device()));
         }
         return outcome;
     }
