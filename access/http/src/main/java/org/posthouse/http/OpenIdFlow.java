@@ -54,6 +54,9 @@ public final class OpenIdFlow {
     /// @param query of the request
     public record Returned(String redirectUri, String pending, Map<String, String> query) {}
 
+    /// @param claims of the ID token
+    record Vouched(String address, JsonNode claims) {}
+
     private record Configuration(OidcProvider provider, JsonNode json, long until) {}
 
     OpenIdFlow(Sealing sealing, InstantSource clock) {
@@ -89,10 +92,10 @@ public final class OpenIdFlow {
                 String.join(".", state, nonce, verifier));
     }
 
-    /// Returns the name of the user for whom the provider vouches.
+    /// Returns the user for whom the provider vouches.
     ///
     /// @throws AddressClaim.UnverifiedException if it vouches for the person, but not for the address
-    String finish(OpenIdClient client, AddressClaim claim, Returned returned) throws IOException {
+    Vouched finish(OpenIdClient client, AddressClaim claim, Returned returned) throws IOException {
         String[] pending = returned.pending().split("\\.", -1);
         Map<String, String> query = returned.query();
         OidcProvider provider = client.provider();
@@ -119,7 +122,7 @@ public final class OpenIdFlow {
         }
         claim.check(address, claims);
         claim.check(address, source);
-        return address;
+        return new Vouched(address, claims);
     }
 
     private JsonNode redeem(OpenIdClient client, String code, String redirectUri, String verifier) throws IOException {

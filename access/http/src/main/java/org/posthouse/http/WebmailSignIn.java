@@ -18,6 +18,7 @@ import org.posthouse.cluster.directory.ProviderScopes;
 import org.posthouse.cluster.directory.Tenants;
 import org.posthouse.directory.AddressClaim;
 import org.posthouse.directory.Directory;
+import org.posthouse.directory.OpenIdBinding;
 import org.posthouse.http.QuorumReader.Read;
 import org.posthouse.http.WebSession.Stage;
 import org.posthouse.login.AccessLog;
@@ -179,10 +180,10 @@ public final class WebmailSignIn {
     /// @throws Problem 403 if the provider vouches for nobody, 404 if for somebody who has no mail here, 409 if
     ///     not for the address, 503 if it is away
     public String withOpenId(String host, OpenIdFlow.Returned returned, Browser browser) throws IOException {
-        String name;
+        OpenIdFlow.Vouched vouched;
         OpenIdClient client = client(host);
         try {
-            name = openId.finish(
+            vouched = openId.finish(
                     client, AddressClaim.of(client.provider(), access.node.image(), client.scope()), returned);
         } catch (AddressClaim.UnverifiedException e) {
             LOG.warn("Single sign-on refused: {}", e.getMessage());
@@ -195,6 +196,7 @@ public final class WebmailSignIn {
                     refused ? AccessLog.Result.FAILED : AccessLog.Result.UNAVAILABLE, browser.client(), OPENID, "");
             throw new Problem(refused ? 403 : 503, "the OpenID provider has not signed you in");
         }
+        String name = vouched.address();
         Read read = newest(); // brings this node's directory up to date
         Optional<User> user = directory.named(name).filter(User::enabled).filter(found -> ProviderScopes.ofOidc(
                         read.image().directory(), found.address())
@@ -206,6 +208,10 @@ public final class WebmailSignIn {
         if (user.get().needsBind()) {
             AccessLog.webLogin(AccessLog.Result.UNAVAILABLE, browser.client(), OPENID, name);
             throw new Problem(503, "the LDAP directory does not show whether this account is disabled");
+        }
+        if (!OpenIdBinding.admits(access.node, user.get(), vouched.claims(), Optional.of(browser.client()))) {
+            AccessLog.webLogin(AccessLog.Result.FAILED, browser.client(), OPENID, name);
+            throw new Problem(403, "this mailbox belongs to another account at the OpenID provider");
         }
         access.signIn().pace(user.get(), browser.client(), OPENID);
         return open(read, user.get(), browser, OPENID, List.of());

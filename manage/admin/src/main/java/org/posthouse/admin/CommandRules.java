@@ -211,7 +211,8 @@ public record CommandRules(Caller caller, ClusterImage image) {
                     ? Needs.CLUSTER
                     : new Needs(Permission.MANAGE_PEOPLE, List.of(), List.of("@" + scope), false);
         }
-        boolean ofAccount = List.of(UserRecords.SECOND_FACTORS, UserRecords.APP_PASSWORDS, UserRecords.ROOMS)
+        boolean ofAccount = List.of(
+                        UserRecords.SECOND_FACTORS, UserRecords.APP_PASSWORDS, UserRecords.OPENID, UserRecords.ROOMS)
                 .contains(write.table());
         return ofAccount
                 ? RegistryTable.owner(image, write.key())

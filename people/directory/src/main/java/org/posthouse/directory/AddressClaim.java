@@ -77,8 +77,12 @@ public record AddressClaim(String name, boolean acceptUnverified, Set<String> do
                         || domains.stream().map(Addresses::asciiDomain).anyMatch(domain::equals));
     }
 
+    static boolean isEntra(JsonNode claims) {
+        return ENTRA.matcher(claims.path("iss").asText()).matches();
+    }
+
     private static boolean isEntraGuest(JsonNode claims) {
-        return ENTRA.matcher(claims.path("iss").asText()).matches()
+        return isEntra(claims)
                 && (isTrue(claims.path("acct"))
                         || (claims.has("idp")
                                 && !claims.path("idp")

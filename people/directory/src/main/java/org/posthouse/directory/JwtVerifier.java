@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jose4j.base64url.Base64Url;
 import org.jose4j.jwa.AlgorithmConstraints;
 import org.jose4j.jwa.AlgorithmConstraints.ConstraintType;
 import org.jose4j.jwk.JsonWebKey;
@@ -227,6 +228,11 @@ public final class JwtVerifier implements TokenVerifier {
         if (usable) {
             keys.add(new OidcProvider.Key(id, Base64.getEncoder().encodeToString(key.getEncoded())));
         }
+    }
+
+    /// Returns the claims of a token that has been verified.
+    static JsonNode payload(String token) throws IOException {
+        return JsonMappers.DATA.readTree(Base64Url.decode(token.split("\\.", 3)[1]));
     }
 
     private static JsonNode header(String token) throws IOException {

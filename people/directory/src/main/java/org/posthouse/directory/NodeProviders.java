@@ -2,6 +2,7 @@ package org.posthouse.directory;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.posthouse.cluster.change.RestrictedRole;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.LdapSource;
 import org.posthouse.cluster.directory.OidcProvider;
 import org.posthouse.cluster.directory.Photos;
@@ -111,21 +113,32 @@ public final class NodeProviders implements Feature {
         return photos;
     }
 
-    /// A provider vouches only for the addresses of its scope.
     public TokenVerifier tokens() {
-        return token -> {
-            DirectoryImage directory = node.image().directory();
-            return ProviderScopes.all(directory).stream()
-                    .flatMap(name -> scope(name)
-                            .tokens
-                            .user(token)
-                            .filter(address -> ProviderScopes.ofOidc(
-                                            directory,
-                                            Addresses.canonical(address).orElse(""))
-                                    .equals(name))
-                            .stream())
-                    .findFirst();
+        return new TokenVerifier() {
+            @Override
+            public Optional<String> user(String token) {
+                return addressIn(token);
+            }
+
+            @Override
+            public boolean admits(User user, String token, Optional<InetAddress> client) throws IOException {
+                return OpenIdBinding.admits(node, user, JwtVerifier.payload(token), client);
+            }
         };
+    }
+
+    /// A provider vouches only for the addresses of its scope.
+    private Optional<String> addressIn(String token) {
+        DirectoryImage directory = node.image().directory();
+        return ProviderScopes.all(directory).stream()
+                .flatMap(name -> scope(name)
+                        .tokens
+                        .user(token)
+                        .filter(address -> ProviderScopes.ofOidc(
+                                        directory, Addresses.canonical(address).orElse(""))
+                                .equals(name))
+                        .stream())
+                .findFirst();
     }
 
     @Override

@@ -49,7 +49,7 @@ record ConfigurationRestore(BackupNode host, ClusterImage saved, ResultDraft rep
             CopyRepair.TABLE);
 
     /// Credentials that are revoked by removing them.
-    static final Set<String> REVOCABLE = Set.of(UserRecords.APP_PASSWORDS, "user.tokens");
+    static final Set<String> REVOCABLE = Set.of(UserRecords.APP_PASSWORDS, UserRecords.OPENID, "user.tokens");
 
     void settings(String point) throws IOException {
         host.require(new RestoreCommand.RestoreSettings(new RestoreEvent.SettingsRestored(

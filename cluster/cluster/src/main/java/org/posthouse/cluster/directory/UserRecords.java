@@ -20,6 +20,9 @@ public final class UserRecords {
     /// A new password revokes them: whoever stole the old one may have made some.
     public static final String APP_PASSWORDS = PREFIX + "app-passwords";
 
+    /// The account at the OpenID provider that may log in as the user.
+    public static final String OPENID = PREFIX + "openid";
+
     /// The booking policies of the team mailboxes that are rooms.
     public static final String ROOMS = PREFIX + "rooms";
 

@@ -10,16 +10,21 @@ import static org.posthouse.operations.Op.Trait.PROMPT;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.posthouse.admin.Permission;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.change.AccessCommand;
 import org.posthouse.cluster.change.ProviderCommand;
 import org.posthouse.cluster.change.UpdateRegistry;
+import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.OidcProvider;
 import org.posthouse.directory.JwtVerifier;
 import org.posthouse.directory.NodeProviders;
+import org.posthouse.directory.OpenIdBinding;
 import org.posthouse.feature.secrets.Keyring;
 import org.posthouse.http.OpenIdClient;
 import org.posthouse.operations.Arg;
@@ -29,10 +34,14 @@ import org.posthouse.operations.Op;
 import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Prompts;
 import org.posthouse.operations.Topic;
+import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.client.Failures.UsageException;
 import org.posthouse.operations.client.ProviderClient;
+import org.posthouse.services.text.Reports;
+import org.posthouse.services.text.TextTable;
+import org.posthouse.wire.LogText;
 
 @Topic(name = "oidc", help = "Configure logins with OpenID Connect (OAUTHBEARER, XOAUTH2, webmail).")
 public final class OidcOperations {
@@ -48,6 +57,11 @@ public final class OidcOperations {
 
             @Arg(value = "--user-claim CLAIM", help = "The claim with the user's address (default: email).")
             Optional<String> userClaim,
+
+            @Arg(
+                    value = "--subject-claim CLAIM",
+                    help = "The claim to which a user's logins are bound; 'auto' (default) or 'none'.")
+            Optional<String> subjectClaim,
 
             @Arg(
                     value = "--unverified-addresses refuse|accept",
@@ -113,10 +127,14 @@ public final class OidcOperations {
             ClusterControl control = call.control();
             OidcProvider provider =
                     wanted.over(scope.image(call).directory().providers().oidc().orElse(DEFAULTS));
-            if (!Stream.of(provider.issuer(), provider.audience(), provider.userClaim())
+            if (!Stream.of(
+                            provider.issuer(),
+                            provider.audience(),
+                            provider.userClaim(),
+                            wanted.subjectClaim.orElse(OpenIdBinding.AUTO))
                     .allMatch(text -> text.matches("\\P{Cc}{1,500}"))) {
                 throw new UsageException(
-                        "--issuer and --audience are needed; they and --user-claim have 1 to 500 characters");
+                        "--issuer and --audience are needed; they and the claims have 1 to 500 characters");
             }
             if (provider.keysFrom().equals(OidcProvider.DISCOVERY)
                     && provider.discovery().isEmpty()) {
@@ -126,11 +144,17 @@ public final class OidcOperations {
             if (provider.acceptUnverified()) {
                 Failures.requireLevel(call.image(), ClusterImage.NEIGHBOURS_LEVEL, "--unverified-addresses");
             }
+            if (wanted.subjectClaim.isPresent()) {
+                Failures.requireLevel(call.image(), ClusterImage.ACCOUNT_SECURITY_LEVEL, "--subject-claim");
+            }
             Optional<UpdateRegistry> client = client(control, scope.name(), provider, wanted);
             if (!provider.keysFrom().equals(OidcProvider.FILE)) {
                 var question = new NodeProviders.Question(Optional.empty(), Optional.of(provider), Set.of());
                 provider =
                         provider.withKeys(ProviderClient.ask(control, question).keys());
+            }
+            if (wanted.subjectClaim.isPresent()) {
+                var _ = control.submit(OpenIdBinding.setSubjectClaim(provider.issuer(), wanted.subjectClaim.get()));
             }
             return apply(control, scope, Optional.of(provider), client);
         }
@@ -178,6 +202,7 @@ public final class OidcOperations {
             String issuer,
             String audience,
             String userClaim,
+            String subjectClaim,
             String unverifiedAddresses,
             String keysFrom,
             List<String> keys,
@@ -196,6 +221,7 @@ public final class OidcOperations {
                             provider.issuer(),
                             provider.audience(),
                             provider.userClaim(),
+                            OpenIdBinding.subjectClaim(image, provider.issuer()),
                             provider.acceptUnverified() ? "accept" : "refuse",
                             provider.keysFrom(),
                             provider.keys().stream().map(OidcProvider.Key::id).toList(),
@@ -206,6 +232,56 @@ public final class OidcOperations {
         @Override
         public Object text(Shown shown) {
             return shown instanceof Unset ? "No provider is set." : LdapOperations.table(shown);
+        }
+    }
+
+    record Binding(String user, String issuer, String subject, String created, String createdFrom) {}
+
+    @Op(
+            name = "oidc bindings",
+            needs = Permission.VIEW_PEOPLE,
+            help = "List the provider's accounts to which users are bound.")
+    record Bindings(@Arg("USER") Optional<String> user) implements OperationRequest<List<Binding>> {
+        @Override
+        public List<Binding> run(Invocation call) throws IOException {
+            ClusterImage image = call.image();
+            Collection<User> users = user.isPresent()
+                    ? List.of(Accounts.user(image, user.get()))
+                    : image.directory().users().values();
+            return users.stream()
+                    .flatMap(each -> OpenIdBinding.of(image, each)
+                            .map(bound -> new Binding(
+                                    each.address(),
+                                    bound.issuer(),
+                                    bound.subject(),
+                                    Reports.utc(bound.created()),
+                                    bound.client()))
+                            .stream())
+                    .toList();
+        }
+
+        @Override
+        public Object text(List<Binding> all) {
+            return new TextTable("USER", "ISSUER", "SUBJECT", "SINCE", "FROM")
+                    .rows(
+                            all,
+                            row -> List.of(
+                                    row.user, row.issuer, LogText.escaped(row.subject), row.created, row.createdFrom));
+        }
+    }
+
+    @Op(
+            name = "oidc unbind",
+            needs = Permission.MANAGE_PEOPLE,
+            is = CHANGE,
+            help = "Sign a user out, and let the next OpenID login bind the mailbox anew.")
+    public record Unbind(@Arg("USER") String typed) implements OperationRequest<Done> {
+        @Override
+        public Done run(Invocation call) throws IOException {
+            User user = Accounts.user(call.image(), typed);
+            var _ = call.submitFor(image -> OpenIdBinding.reset(image, user));
+            var _ = call.submit(new AccessCommand.SignOut(user.address()));
+            return new Done(user.address() + " is signed out; the next OpenID login binds the mailbox anew");
         }
     }
 
