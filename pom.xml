@@ -84,6 +84,8 @@
     <logback.version>1.6.10</logback.version>
     <helidon.version>4.5.0</helidon.version>
     <httpcore.version>5.5.1</httpcore.version>
+    <scim2.version>5.1.0</scim2.version>
+    <jersey.version>3.1.11</jersey.version>
     <unboundid.version>7.0.7</unboundid.version>
     <acme4j.version>4.0.0</acme4j.version>
     <jose4j.version>0.9.7</jose4j.version>
@@ -255,6 +257,8 @@
       <dependency><groupId>com.microsoft.playwright</groupId><artifactId>playwright</artifactId><version>${playwright.version}</version></dependency>
       <dependency><groupId>com.deque.html.axe-core</groupId><artifactId>playwright</artifactId><version>${axe.version}</version></dependency>
       <dependency><groupId>rs.ltt.jmap</groupId><artifactId>jmap-client</artifactId><version>${jmap-client.version}</version></dependency>
+      <dependency><groupId>com.unboundid.product.scim2</groupId><artifactId>scim2-sdk-client</artifactId><version>${scim2.version}</version></dependency>
+      <dependency><groupId>org.glassfish.jersey.connectors</groupId><artifactId>jersey-jnh-connector</artifactId><version>${jersey.version}</version></dependency>
       <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>${guava.version}</version></dependency>
       <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId><version>${angus-mail.version}</version></dependency>
     </dependencies>

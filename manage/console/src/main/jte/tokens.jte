@@ -3,7 +3,7 @@
 @param PageFrame frame
 @param List<BearerTokens.Summary> tokens
 !{boolean manages = frame.may(Permission.MANAGE_ACCESS);}
-@template.layout(frame = frame, title = "Tokens", lead = "For scripts that use the API, and for Prometheus.", body = @`
+@template.layout(frame = frame, title = "Tokens", lead = "For scripts that use the API, for SCIM, and for Prometheus.", body = @`
   <div class="card">
     @template.part.table(columns = "Name|Scope|State|Expires|Created by|Actions", empty = tokens.isEmpty(), otherwise = "There are no tokens.", rows = @`
       @for(BearerTokens.Summary each : tokens)
@@ -23,7 +23,7 @@
       @template.part.form(action = "/access/tokens", submit = "Create token", body = @`
         <div class="fields">
           @template.part.field(label = "Name", name = "name")
-          @template.part.select(label = "Scope", name = "scope", options = List.of("metrics", "read-only", "help-desk", "compliance", "domain", "tenant", "cluster"))
+          @template.part.select(label = "Scope", name = "scope", options = List.of("metrics", "scim", "read-only", "help-desk", "compliance", "domain", "tenant", "cluster"))
           @template.part.field(label = "Domains or tenant, if limited", name = "domain", required = false)
           @template.part.field(label = "Days", name = "days", type = "number", value = "90")
         </div>

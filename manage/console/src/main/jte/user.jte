@@ -81,6 +81,7 @@
         `)
       `)
     @endif
+    @template.userOpenId(frame, image, user)
     @if(frame.offers(UserOperations.Quota.class))
       @template.part.card(title = "Change the quota", body = @`
         @template.action(frame = frame, operation = UserOperations.Quota.class, with = who, submit = "Set the quota", body = @`

@@ -31,6 +31,11 @@ public final class JsonBody {
         if (!request.query().isEmpty()) {
             throw new Problem(400, "POST takes its arguments as a JSON object in the body, not in the URL");
         }
+        return readBesideQuery(request, bytesMax);
+    }
+
+    /// The same for a request that may have a query too.
+    public static ObjectNode readBesideQuery(ServerRequest request, int bytesMax) throws IOException {
         if (!request.content().hasEntity()) {
             return JSON.createObjectNode();
         }

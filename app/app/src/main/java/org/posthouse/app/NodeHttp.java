@@ -15,6 +15,7 @@ import org.posthouse.admin.Guard;
 import org.posthouse.admin.GuardedOperations;
 import org.posthouse.admin.Operations;
 import org.posthouse.admin.Tasks;
+import org.posthouse.admin.scim.ScimRoutes;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.cluster.Node;
 import org.posthouse.console.AccessPages;
@@ -118,6 +119,7 @@ final class NodeHttp implements Feature, LinkService {
                     List.of(
                             new ClientSetup(address -> ClientSettings.of(node.image(), node.status(), address)),
                             new Api(operations, guard, monitoring::metrics, NodeAgent.RELEASE),
+                            new ScimRoutes(access, gate),
                             Webmail.pages(access.web(), operations),
                             new CalendarLinkRoute(calendarLinks, gate),
                             new AccessPages(node, operations, access),

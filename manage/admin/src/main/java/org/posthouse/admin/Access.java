@@ -120,13 +120,13 @@ public final class Access implements Administration {
         return switch (grant.role()) {
             case CLUSTER -> new Grant(Role.READ_ONLY, List.of());
             case READ_ONLY, METRICS -> grant;
-            case TENANT, DOMAIN, HELP_DESK, COMPLIANCE, SELF, USER -> throw Problem.noQuorum();
+            case TENANT, DOMAIN, HELP_DESK, COMPLIANCE, SCIM, SELF, USER -> throw Problem.noQuorum();
         };
     }
 
     @Override
     public boolean hasRole(ClusterImage image, User user) {
-        return !Roles.confirmed(image, user).equals(Grant.NONE);
+        return Roles.has(image, user);
     }
 
     @Override

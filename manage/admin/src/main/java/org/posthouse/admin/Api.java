@@ -97,6 +97,11 @@ public final class Api implements HttpService {
     }
 
     private Caller caller(ServerRequest request) throws IOException {
+        return caller(guard, request);
+    }
+
+    /// Returns whose token a request has.
+    public static Caller caller(Guard guard, ServerRequest request) throws IOException {
         String[] words = request.headers()
                 .first(HeaderNames.AUTHORIZATION)
                 .orElse("")

@@ -140,7 +140,7 @@ public final class Audit {
             return "people";
         }
         Role role = GuardedCall.current().map(call -> call.caller().role()).orElse(Role.CLUSTER);
-        return role == Role.CLUSTER ? "changes" : "delegated";
+        return role == Role.CLUSTER && !part.via().equals(AuditEntry.SCIM) ? "changes" : "delegated";
     }
 
     private Place reserve(String shelf, int bytes, long now) {

@@ -16,7 +16,7 @@ import org.posthouse.wire.Csv;
 /// @param time in ISO 8601, UTC, to the millisecond
 /// @param who as [Caller#name], or an operator's certificate with the account that used it
 /// @param from the client's IP address
-/// @param via [#COMMAND_LINE], `console`, `api`, [#OWN_PAGE] or `cluster`
+/// @param via [#COMMAND_LINE], `console`, `api`, [#SCIM], [#OWN_PAGE] or `cluster`
 /// @param what the command with its arguments, without secrets
 /// @param outcome [#DONE], [#FAILED], [#DENIED], or [#STARTED] if its end is not known
 /// @param reason why it failed or was denied
@@ -32,6 +32,7 @@ public record AuditEntry(
         List<Difference> changes) {
     public static final String COMMAND_LINE = "command-line";
     public static final String OWN_PAGE = "own-page";
+    public static final String SCIM = "scim";
     public static final String STARTED = "started";
     public static final String DONE = "done";
     public static final String FAILED = "failed";

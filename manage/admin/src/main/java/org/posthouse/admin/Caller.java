@@ -8,7 +8,7 @@ import java.util.Locale;
 /// @param name a user's address, `token:NAME`, or `operator:NAME` for somebody who came from the command line
 /// @param domains to which the role is limited, as the directory spells them; empty for all
 /// @param client the true client's IP address
-/// @param tenant of the role [Role#TENANT], whose domains those are; else `""`
+/// @param tenant of the role [Role#TENANT] or [Role#SCIM], whose domains those are; else `""`
 public record Caller(String name, Role role, List<String> domains, String client, String tenant) {
     public Caller(String name, Role role, List<String> domains, String client) {
         this(name, role, domains, client, "");

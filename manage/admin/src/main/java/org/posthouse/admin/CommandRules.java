@@ -32,6 +32,7 @@ import org.posthouse.cluster.directory.Delegation;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DomainView;
 import org.posthouse.cluster.directory.LegalHolds;
+import org.posthouse.cluster.directory.ScimTables;
 import org.posthouse.cluster.directory.SendRight;
 import org.posthouse.cluster.directory.Tenants;
 import org.posthouse.cluster.directory.UserRecords;
@@ -150,7 +151,7 @@ public record CommandRules(Caller caller, ClusterImage image) {
                 Stream.of(Needs.CLUSTER);
             case Command.OfNode _, Command.OfFrontEnd _, Command.SetClusterProperty _ -> Stream.of(Needs.CLUSTER);
             case AcmeCommand _, MailFlowCommand _, MailMoveCommand _, ProviderCommand _ -> Stream.of(Needs.CLUSTER);
-            case ReportAddress _ -> Stream.of(Needs.CLUSTER);
+            case ReportAddress _, UserImportCommand.Provision _ -> Stream.of(Needs.CLUSTER);
             case PublicAddressCommand _, RestoreCommand _, ScanCommand _, SetSite _ -> Stream.of(Needs.CLUSTER);
         };
     }
@@ -203,6 +204,10 @@ public record CommandRules(Caller caller, ClusterImage image) {
             return UserSet.stored(image, write.key())
                     .map(user -> new Needs(Permission.MANAGE_HOLDS, List.of(), List.of(user.address()), false))
                     .orElse(Needs.CLUSTER);
+        }
+        Optional<String> provisioned = ScimTables.tenantOf(write);
+        if (provisioned.isPresent()) {
+            return Needs.ofTenant(provisioned.get());
         }
         if (write.table().equals(SenderTable.NAME)) {
             String scope = SenderTable.scopeOf(write.key());

@@ -11,7 +11,7 @@ import org.posthouse.cluster.directory.Tenants;
 
 /// A role with the domains to which it is limited.
 ///
-/// @param domains empty for all; for [Role#TENANT], the name of the tenant instead
+/// @param domains empty for all; for [Role#TENANT] and [Role#SCIM], the name of the tenant instead
 public record Grant(Role role, List<String> domains) {
     static final Grant NONE = new Grant(Role.USER, List.of());
     static final Grant ALL = new Grant(Role.CLUSTER, List.of());
@@ -21,8 +21,12 @@ public record Grant(Role role, List<String> domains) {
     /// @throws IllegalArgumentException if the role or a domain is unknown, or they do not go together
     public static Grant parse(ClusterImage image, String word, List<String> typed) {
         Role role = Role.parse(word);
-        if (role == Role.TENANT) {
-            return ofTenant(image, typed);
+        if (role == Role.SCIM && image.featureLevel() < ClusterImage.ACCOUNT_SECURITY_LEVEL) {
+            throw new IllegalArgumentException(
+                    "SCIM needs this release on all nodes; then run 'posthouse upgrade --finish'");
+        }
+        if (role == Role.TENANT || (role == Role.SCIM && !typed.isEmpty())) {
+            return ofTenant(image, role, typed);
         }
         List<String> domains = typed.stream()
                 .flatMap(each -> Stream.of(each.split("[,;\\s]+")))
@@ -45,31 +49,32 @@ public record Grant(Role role, List<String> domains) {
         return new Grant(role, domains);
     }
 
-    private static Grant ofTenant(ClusterImage image, List<String> typed) {
+    private static Grant ofTenant(ClusterImage image, Role role, List<String> typed) {
         if (typed.size() != 1) {
-            throw new IllegalArgumentException("the role tenant needs one tenant");
+            throw new IllegalArgumentException("the role " + role.word() + " needs one tenant");
         }
         String name = typed.getFirst().strip().toLowerCase(Locale.ROOT);
         if (!image.directory().tenants().containsKey(name)) {
             throw new IllegalArgumentException("no tenant " + name);
         }
-        return new Grant(Role.TENANT, List.of(name));
+        return new Grant(role, List.of(name));
     }
 
     /// Returns who has this grant now. It counts for nothing while a tenant that it is limited to is suspended.
     Caller caller(ClusterImage image, String name, String client) {
         DirectoryImage directory = image.directory();
+        boolean ofTenant = role == Role.TENANT || (role == Role.SCIM && !domains.isEmpty());
         List<Tenant> tenants = domains.stream()
-                .flatMap(each -> role == Role.TENANT
+                .flatMap(each -> ofTenant
                         ? Stream.ofNullable(directory.tenants().get(each))
                         : Tenants.of(directory, each).stream())
                 .toList();
         boolean suspended = !domains.isEmpty()
                 && tenants.stream().filter(each -> each.suspended().isPresent()).count() == domains.size();
-        if (suspended || (role == Role.TENANT && tenants.isEmpty())) {
+        if (suspended || (ofTenant && tenants.isEmpty())) {
             return new Caller(name, Role.USER, List.of(), client);
         }
-        return role == Role.TENANT
+        return ofTenant
                 ? new Caller(name, role, Tenants.domains(directory, domains.getFirst()), client, domains.getFirst())
                 : new Caller(name, role, domains, client);
     }

@@ -7,6 +7,7 @@ public enum Restriction {
     USER_MAIL("read or write users' mail"),
     USER_SCRIPTS("read or change users' scripts"),
     BACKUPS("back up or restore"),
+    SCIM_GROUPS("link or unlink SCIM groups"),
     OLD_SERVERS("name an old server"),
     PASSWORD_TESTS("test passwords"),
     EVICTION("admit or evict machines and operators"),

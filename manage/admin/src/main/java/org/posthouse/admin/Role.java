@@ -29,6 +29,8 @@ public enum Role {
     READ_ONLY,
     /// For tokens only.
     METRICS,
+    /// For tokens only, and for `/scim` alone: the domains of one tenant, or of the host. From feature level 25 on.
+    SCIM,
     /// Never granted: in it, people's own page runs operations on their own address.
     SELF,
     /// Everybody else: their own page and no more.
@@ -51,7 +53,7 @@ public enum Role {
             case COMPLIANCE -> EnumSet.of(VIEW_PEOPLE, TRACE, Permission.SEARCH_MAIL, Permission.MANAGE_HOLDS);
             case READ_ONLY -> EnumSet.of(Permission.METRICS, VIEW_CLUSTER, VIEW_PEOPLE, TRACE, VIEW_AUDIT);
             case METRICS -> EnumSet.of(Permission.METRICS);
-            case USER -> EnumSet.noneOf(Permission.class);
+            case SCIM, USER -> EnumSet.noneOf(Permission.class);
         };
     }
 
@@ -70,6 +72,7 @@ public enum Role {
                 .filter(role -> role.name().replace("_", "").equalsIgnoreCase(word.replaceAll("[-_ ]", "")))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("there is no role '" + word
-                        + "', but cluster, tenant, domain, help-desk, compliance, read-only, and for tokens metrics"));
+                        + "', but cluster, tenant, domain, help-desk, compliance, read-only,"
+                        + " and for tokens metrics and scim"));
     }
 }

@@ -39,10 +39,14 @@ public final class Roles {
         return TABLE.get(image, user.storedAs()).orElse(Grant.NONE);
     }
 
+    public static boolean has(ClusterImage image, User user) {
+        return !confirmed(image, user).equals(Grant.NONE);
+    }
+
     /// Replaces the user's role.
     public static Write grant(User user, Grant grant) {
-        if (grant.role() == Role.METRICS) {
-            throw new IllegalArgumentException("metrics is a scope for tokens, not a role for users");
+        if (grant.role() == Role.METRICS || grant.role() == Role.SCIM) {
+            throw new IllegalArgumentException(grant.role().word() + " is a scope for tokens, not a role for users");
         }
         return TABLE.put(user.storedAs(), grant);
     }

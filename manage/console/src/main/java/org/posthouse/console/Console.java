@@ -33,6 +33,7 @@ public record Console(
         new PeoplePages(cluster, new UsageLookup()).register(routes);
         new TeamPages(cluster).register(routes);
         new TenantPages(cluster).register(routes);
+        ScimPage.register(routes);
         new ImportPages(operations).register(routes);
         new AddressPages(cluster).register(routes);
         new DnsPages(cluster).register(routes);

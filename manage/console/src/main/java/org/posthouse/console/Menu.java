@@ -54,6 +54,7 @@ final class Menu {
                     "Access",
                     new Link("/access/roles", "Roles", VIEW_AUDIT),
                     new Link("/access/tokens", "Tokens", VIEW_AUDIT),
+                    new Link("/access/scim", "Provisioning", MANAGE_TENANT),
                     new Link("/audit", "Audit log", VIEW_AUDIT)),
             section(
                     "You",

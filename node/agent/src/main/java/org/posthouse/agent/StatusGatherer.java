@@ -33,6 +33,7 @@ import org.posthouse.cluster.coordinator.GrowthAdvice;
 import org.posthouse.cluster.coordinator.SiteSurvival;
 import org.posthouse.cluster.coordinator.Survival;
 import org.posthouse.cluster.directory.ProviderScopes;
+import org.posthouse.cluster.directory.ScimTables;
 import org.posthouse.cluster.flow.Scanning;
 import org.posthouse.cluster.heartbeat.Facts;
 import org.posthouse.link.Link;
@@ -183,7 +184,10 @@ record StatusGatherer(
                 servers,
                 frontEnds(image),
                 frontEnds.addresses(image.frontEnds()),
-                ProviderScopes.problems(image.directory()),
+                Stream.concat(
+                                ProviderScopes.problems(image.directory()).stream(),
+                                ScimTables.problems(image.registry()))
+                        .toList(),
                 engines(image),
                 sites(image, facts, servers),
                 GrowthAdvice.of(image).orElse(""),

@@ -104,13 +104,16 @@ final class ClusterRestore {
         for (String group : point.servers().keySet()) {
             configuration.server(group);
         }
+        Deprovisioned leavers = Deprovisioned.since(saved.image(), host.newest());
         // First, so that no user is without their second factor.
         boolean own =
                 occupied && !resumed && host.image().id().equals(saved.image().id());
         configuration.registry(IMPORT_JOBS
                 .or(table -> own && ConfigurationRestore.REVOCABLE.contains(table))
                 .negate());
-        configuration.directory(occupied ? atPresentHomes() : saved.image().directory(), occupied);
+        leavers.putBack(host);
+        configuration.directory(
+                leavers.disabledIn(occupied ? atPresentHomes() : saved.image().directory()), occupied);
         if (host.image().featureLevel() >= ClusterImage.THROUGHPUT_LEVEL) {
             LiveRestore.clear(host);
         }

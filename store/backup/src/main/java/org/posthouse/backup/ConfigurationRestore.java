@@ -23,6 +23,7 @@ import org.posthouse.cluster.change.RestoreEvent;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.LegalHolds;
+import org.posthouse.cluster.directory.ScimTables;
 import org.posthouse.cluster.directory.UserRecords;
 import org.posthouse.cluster.moves.MailMoves;
 import org.posthouse.cluster.recovery.CopyRepair;
@@ -43,6 +44,8 @@ record ConfigurationRestore(BackupNode host, ClusterImage saved, ResultDraft rep
             "user.webmail-sessions",
             "user.unconfirmed",
             LegalHolds.ENDS,
+            ScimTables.BRAKES,
+            ScimTables.HELD,
             MailMoves.TABLE,
             MailMoves.PAUSES,
             RecoveredGroups.TABLE,

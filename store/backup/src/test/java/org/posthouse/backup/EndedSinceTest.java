@@ -8,7 +8,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.posthouse.cluster.Registry;
+import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.UpdateRegistry;
+import org.posthouse.cluster.directory.ScimTables;
 import org.posthouse.cluster.directory.UserRecords;
 import org.posthouse.mail.Rights;
 import org.posthouse.mailstore.Action;
@@ -56,10 +59,31 @@ class EndedSinceTest extends WithBackup {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "{\"attributes\":{\"active\":false}}"})
+    void aUserWhomScimHasDeletedOrDisabledStaysSo(String entry) throws IOException {
+        node.append(ANN, "INBOX", "hers");
+        String key = node.image().directory().users().get(ANN).storedAs();
+        node.submit(UpdateRegistry.of(
+                "", UpdateRegistry.Write.put(ScimTables.USERS, key, "{\"attributes\":{\"active\":true}}")));
+        backUp();
+        node.submit(UpdateRegistry.of("", UpdateRegistry.Write.put(ScimTables.USERS, key, entry)));
+        node.submit(new Command.SetEnabled(ANN, false));
+        node.run(new BackupRequest.RestoreCluster(NEWEST, true));
+        assertThat(node.image().directory().users().get(ANN).enabled()).isFalse();
+        assertThat(node.image()
+                        .registry()
+                        .get(ScimTables.USERS, key)
+                        .map(Registry.Entry::value)
+                        .orElse(""))
+                .isEqualTo(entry);
+    }
+
     @Test
     void sessionsTokensAndAppPasswordsStayEnded() throws IOException {
         node.append(ANN, "INBOX", "hers");
-        List<String> tables = List.of("user.webmail-sessions", "user.tokens", UserRecords.APP_PASSWORDS);
+        List<String> tables =
+                List.of("user.webmail-sessions", "user.tokens", UserRecords.APP_PASSWORDS, UserRecords.OPENID);
         tables.forEach(table -> node.submit(UpdateRegistry.of("", UpdateRegistry.Write.put(table, ANN, "{}"))));
         backUp();
         tables.forEach(table -> node.submit(UpdateRegistry.of("", UpdateRegistry.Write.remove(table, ANN))));

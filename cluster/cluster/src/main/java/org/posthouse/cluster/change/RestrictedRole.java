@@ -38,7 +38,7 @@ public final class RestrictedRole {
                 trust("admit or evict machines and operators");
             case UpdateRegistry _ -> trust("change administrators, alerts, journals, sender lists, backups or imports");
             case RecoverGroup _ -> trust("recover a virtual server");
-            case ProviderCommand _ -> trust(PROVIDERS);
+            case ProviderCommand _, UserImportCommand.Provision _ -> trust(PROVIDERS);
             case AcmeCommand.RequestCertificate _, AcmeCommand.StopAcme _ -> trust("say where certificates come from");
             case Command.CreateResource c -> resource(c.type(), c.properties());
             case Command.CreateGroup c ->

@@ -17,7 +17,7 @@ public record UpdateRegistry(List<Write> writes, String text) implements Command
     /// Of one table: every node and command holds the whole image.
     public static final int TABLE_CHARS_MAX = 8 << 20;
 
-    private static final String CONFLICT = "conflict";
+    static final String CONFLICT = "conflict";
 
     /// @param value `""` removes the entry
     /// @param secret see [Registry.Entry]

@@ -138,8 +138,10 @@ public final class AddressingDecisions {
             return noList(address);
         }
         return stillNamed(image.directory(), address)
-                .orElseGet(() ->
-                        Decision.decided(new AddressingEvent.ListRemoved(address), "list " + address + " removed"));
+                .orElseGet(() -> ScimTables.forgetting(
+                        image.registry(),
+                        address,
+                        Decision.decided(new AddressingEvent.ListRemoved(address), "list " + address + " removed")));
     }
 
     private static Decision noList(String address) {

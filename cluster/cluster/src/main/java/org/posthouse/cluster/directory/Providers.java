@@ -22,6 +22,7 @@ public record Providers(Optional<LdapSource> ldap, Optional<OidcProvider> oidc, 
         LDAP_HELD("Changes from the LDAP directory are held back", "No LDAP changes are held back any more"),
         LDAP_UNREADABLE(
                 "The LDAP directory does not show who is disabled", "The LDAP directory shows who is disabled again"),
+        SCIM_HELD("Changes by SCIM are held back", "No changes by SCIM are held back any more"),
         OIDC_AWAY("The OpenID provider's keys cannot be loaded", "The OpenID provider's keys are loaded again");
 
         private final String begun;

@@ -133,7 +133,8 @@ public final class TenantDecisions {
         String summary = "tenant " + tenant.name() + " removed, with its domains";
         events.add(logo(tenant, ""));
         events.add(new TenantEvent.TenantRemoved(tenant.name(), summary));
-        return new Decision(List.copyOf(events), Reply.done(summary));
+        return ScimTables.forgetting(
+                image.registry(), tenant.name(), new Decision(List.copyOf(events), Reply.done(summary)));
     }
 
     public static Decision addDomain(ClusterImage image, Tenant tenant, String given) {

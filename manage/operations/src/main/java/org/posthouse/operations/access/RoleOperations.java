@@ -32,11 +32,11 @@ public final class RoleOperations {
             @Arg(value = "--domain DOMAIN", help = "Limit domain, help-desk or compliance to these domains.")
             List<String> typed,
 
-            @Arg(value = "--tenant NAME", help = "The tenant of the role tenant.")
+            @Arg(value = "--tenant NAME", help = "The tenant of the role tenant or the scope scim.")
             Optional<String> tenant) {
         Grant grant(ClusterImage image, String role) {
-            if (tenant.isPresent() && Role.parse(role) != Role.TENANT) {
-                throw new IllegalArgumentException("--tenant goes with the role tenant");
+            if (tenant.isPresent() && Role.parse(role) != Role.TENANT && Role.parse(role) != Role.SCIM) {
+                throw new IllegalArgumentException("--tenant goes with the role tenant or the scope scim");
             }
             return Grant.parse(
                     image, role, Stream.concat(typed.stream(), tenant.stream()).toList());

@@ -29,7 +29,7 @@ public final class TokenOperations {
 
             @Arg(
                     value = "--scope SCOPE",
-                    help = "metrics, read-only, help-desk, compliance, domain, tenant or cluster.")
+                    help = "metrics, scim, read-only, help-desk, compliance, domain, tenant or cluster.")
             String scope,
 
             @Arg(value = "--days N", byDefault = "90", help = "How long it lasts (default: ${DEFAULT-VALUE}).")

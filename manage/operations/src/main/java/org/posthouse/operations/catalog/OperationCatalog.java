@@ -13,6 +13,7 @@ import org.posthouse.operations.access.LdapOperations;
 import org.posthouse.operations.access.OidcOperations;
 import org.posthouse.operations.access.OperatorOperations;
 import org.posthouse.operations.access.RoleOperations;
+import org.posthouse.operations.access.ScimOperations;
 import org.posthouse.operations.access.TokenOperations;
 import org.posthouse.operations.access.WebAccessOperations;
 import org.posthouse.operations.cluster.AddressOperations;
@@ -148,6 +149,7 @@ public final class OperationCatalog {
             WebAccessOperations.class,
             LdapOperations.class,
             OidcOperations.class,
+            ScimOperations.class,
             RoleOperations.class,
             TokenOperations.class);
 

@@ -138,6 +138,14 @@ public final class Troubles {
                                     since,
                                     "Mail is delivered. App passwords and tokens fail, and new users cannot log in.",
                                     "Grant the right, then run 'posthouse ldap sync'.");
+                        case SCIM_HELD ->
+                            new Trouble(
+                                    "scim-held",
+                                    WARNING,
+                                    what,
+                                    since,
+                                    "Users whom the provider disables can still log in.",
+                                    "See who: 'posthouse scim show'. Then run 'posthouse scim release'.");
                         case OIDC_AWAY ->
                             new Trouble(
                                     "oidc-away",

@@ -1,0 +1,376 @@
+package org.posthouse.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.unboundid.scim2.client.ScimService;
+import com.unboundid.scim2.common.exceptions.ResourceConflictException;
+import com.unboundid.scim2.common.exceptions.ResourceNotFoundException;
+import com.unboundid.scim2.common.types.GroupResource;
+import com.unboundid.scim2.common.types.Member;
+import com.unboundid.scim2.common.types.UserResource;
+import jakarta.ws.rs.client.Client;
+import jakarta.ws.rs.client.ClientBuilder;
+import jakarta.ws.rs.client.ClientRequestFilter;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.glassfish.jersey.client.ClientConfig;
+import org.glassfish.jersey.jnh.connector.JavaNetHttpConnectorProvider;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.directory.Profile;
+import org.posthouse.cluster.directory.Tenants;
+import org.posthouse.delivery.Answer;
+import org.posthouse.testkit.ImapClient;
+import org.posthouse.testkit.RefusedException;
+import org.posthouse.testkit.Wait;
+import org.posthouse.wire.JsonMappers;
+import org.posthouse.wire.ServerTrust;
+
+/// SCIM through a front end, with requests in the forms of Entra ID and Okta.
+class ScimTest extends TenantFixture {
+    private static final String DISABLE = "{'op':'Replace','path':'active','value':'False'}";
+
+    private Provider acme;
+
+    private final class Provider implements AutoCloseable {
+        private final Web web;
+
+        Provider(String options) {
+            web = web().token(options);
+        }
+
+        JsonNode send(int status, String method, String path, String body) throws IOException {
+            Answer answer = web.send(method, "/scim/v2/" + path, body.replace('\'', '"'));
+            assertThat(answer.status())
+                    .as("%s %s %s: %s", method, path, body, answer.body())
+                    .isEqualTo(status);
+            return JsonMappers.DATA.readTree(answer.body());
+        }
+
+        String add(String address) throws IOException {
+            return send(201, "POST", "Users", "{'userName':'" + address + "'}")
+                    .get("id")
+                    .asText();
+        }
+
+        String group(String name, String... ids) throws IOException {
+            return "Groups/"
+                    + send(201, "POST", "Groups", "{'displayName':'" + name + "','members':" + members(ids) + "}")
+                            .get("id")
+                            .asText();
+        }
+
+        JsonNode patch(int status, String path, String... operations) throws IOException {
+            return send(status, "PATCH", path, "{'Operations':[" + String.join(",", operations) + "]}");
+        }
+
+        List<String> find(String endpoint, String filter) throws IOException {
+            return send(
+                            200,
+                            "GET",
+                            endpoint + "?filter="
+                                    + URLEncoder.encode(filter.replace('\'', '"'), StandardCharsets.UTF_8),
+                            "")
+                    .findValuesAsText("id");
+        }
+
+        @Override
+        public void close() throws IOException {
+            web.close();
+        }
+    }
+
+    private static String members(String... ids) {
+        return Stream.of(ids)
+                .map(id -> "{'$ref':null,'value':'" + id + "'}")
+                .toList()
+                .toString();
+    }
+
+    private static String replace(String path, String value) {
+        return "{'op':'Replace','path':'" + path + "','value':'" + value + "'}";
+    }
+
+    private Provider newTenant(String name) {
+        type("tenant add " + name, "domain add " + name + ".example --tenant " + name);
+        return new Provider("--scope scim --tenant " + name);
+    }
+
+    private DirectoryImage directory() {
+        return node.image().directory();
+    }
+
+    private DirectoryImage.User user(String address) {
+        return directory().users().get(address);
+    }
+
+    @BeforeAll
+    void connect() {
+        type("scim release --tenant acme");
+        acme = new Provider("--scope scim --tenant acme");
+    }
+
+    @AfterEach
+    void disconnect() throws IOException {
+        acme.close();
+    }
+
+    @Test
+    void anIndependentClientProvisionsRenamesAndDisables() throws Exception {
+        String token = type("token create sdk --scope scim");
+        ClientRequestFilter bearer = request -> request.getHeaders().add("Authorization", "Bearer " + token);
+        try (Client client = ClientBuilder.newBuilder()
+                .withConfig(new ClientConfig().connectorProvider(new JavaNetHttpConnectorProvider()))
+                .sslContext(ServerTrust.unchecked())
+                .register(bearer)
+                .build()) {
+            var scim = new ScimService(
+                    client.target("https://127.0.0.1:" + atNode(443).getPort() + "/scim/v2"));
+            assertThat(scim.getServiceProviderConfig().getPatch().isSupported()).isTrue();
+            assertThat(scim.getSchemas().getResources()).hasSize(2);
+            assertThat(scim.getResourceType("Group").getEndpoint()).hasToString("/Groups");
+
+            UserResource eva = scim.create(
+                    "Users", new UserResource().setUserName("Eva@example.org").setDisplayName("Éva"));
+            assertThatThrownBy(() -> scim.create("Users", new UserResource().setUserName("eva@example.org")))
+                    .isInstanceOf(ResourceConflictException.class);
+            receive("eva@example.org", "before any login");
+            GroupResource group = scim.create(
+                    "Groups",
+                    new GroupResource().setDisplayName("All").setMembers(List.of(new Member().setValue(eva.getId()))));
+
+            scim.replace(eva.setUserName("eva.lind@example.org"));
+            assertThat(scim.searchRequest("Users")
+                            .filter("userName eq \"EVA.lind@example.org\"")
+                            .invokePost(UserResource.class)
+                            .getResources())
+                    .extracting(UserResource::getId)
+                    .containsExactly(eva.getId());
+            assertThat(user("eva.lind@example.org").displayName()).isEqualTo("Éva");
+            receive("eva@example.org", "to the old address");
+            String password = type("app-password create eva.lind@example.org phone");
+            try (ImapClient imap = ImapClient.login(atNode(143), "eva.lind@example.org", password, Wait.PATIENCE)) {
+                var _ = imap.select("INBOX");
+                assertThat(imap.search(false, "OR SUBJECT \"any login\" SUBJECT \"old address\""))
+                        .hasSize(2);
+                assertThat(scim.modifyRequest(eva)
+                                .replaceValue("active", false)
+                                .invoke()
+                                .getActive())
+                        .isFalse();
+                Wait.until("the end of the session", () -> catchThrowable(() -> imap.command("NOOP")) != null);
+            }
+            assertThat(user("eva.lind@example.org").enabled()).isFalse();
+            assertThat(scim.retrieve(group).getMembers()).hasSize(1);
+            scim.delete(eva);
+            assertThatThrownBy(() -> scim.retrieve(eva)).isInstanceOf(ResourceNotFoundException.class);
+            assertThat(scim.retrieve(group).getMembers()).isEmpty();
+        }
+        assertThat(type("audit --who token:sdk")).contains("scim create user", "scim delete user");
+    }
+
+    @Test
+    void entrasPatchesAreAppliedWholeOrNotAtAll() throws IOException {
+        String id = acme.send(201, "POST", "Users", """
+        {'userName':'kim@acme.onmicrosoft.example','externalId':'K1','roles':[],'title':null,
+         'emails':[{'primary':true,'type':'work','value':'kim@acme.example'}],
+         'name':{'givenName':'Kim','familyName':'Lee'}}""").get("id").asText();
+        String kim = "Users/" + id;
+        assertThat(acme.find("Users", "emails[type eq 'work'].value eq 'kim@acme.example'"))
+                .containsExactly(id);
+        assertThat(acme.find("Users", "externalId eq 'K1'")).containsExactly(id);
+        assertThat(acme.find("Users", "externalId eq 'k1'")).isEmpty();
+        acme.patch(
+                200,
+                kim,
+                "{'op':'replace','value':{'name.givenName':'Kimi','title':'Cook'}}",
+                replace("phoneNumbers[type eq \\'mobile\\'].value", "555"),
+                replace("emails[type eq \\'other\\'].value", "cook@acme-labs.example"));
+        DirectoryImage.User before = user("kim@acme.example");
+        assertThat(before.displayName()).isEqualTo("Kimi Lee");
+        assertThat(before.profile()).isEqualTo(new Profile("Cook", "", "555", false, false));
+
+        String dropAlias = "{'op':'Remove','path':'emails[type eq \\'other\\']'}";
+        type("alias add kitchen@acme.example cook@acme-labs.example");
+        JsonNode shown = acme.send(200, "GET", kim, "");
+        acme.patch(400, kim, DISABLE, dropAlias); // refused by the coordinator
+        acme.patch(409, kim, DISABLE, replace("userName", ANN));
+        acme.patch(400, kim, replace("title", "Chef"), "{'op':'remove','path':'active'}");
+        assertThat(user("kim@acme.example")).isEqualTo(before);
+        assertThat(acme.send(200, "GET", kim, "")).isEqualTo(shown);
+
+        type("alias remove kitchen@acme.example");
+        acme.patch(200, kim, DISABLE, dropAlias);
+        assertThat(directory().has("cook@acme-labs.example")).isFalse();
+        assertThat(user("kim@acme.example").enabled()).isFalse();
+        assertThat(user("kim@acme.example").generation()).isGreaterThan(before.generation());
+        acme.patch(200, kim, replace("active", "True"));
+        assertThat(user("kim@acme.example").enabled()).isTrue();
+    }
+
+    @Test
+    void oktasPlaceholderIsNoPasswordAndItsPutUndoesNothingDoneHere() throws IOException {
+        String body = "{'userName':'oli@acme.example','password':'1mz050nq','groups':[],'active':true}";
+        String oli = "Users/" + acme.send(201, "POST", "Users", body).get("id").asText();
+        assertThat(user("oli@acme.example").passwordHash()).isEmpty();
+        type("user disable oli@acme.example", "user rename oli@acme.example olive@acme.example");
+        acme.send(200, "PUT", oli, body.replace("'groups':[]", "'title':'Pilot'"));
+        assertThat(user("olive@acme.example").enabled()).isFalse();
+        assertThat(user("olive@acme.example").profile().title()).isEqualTo("Pilot");
+        assertThat(node.image().registry().toString()).doesNotContain("1mz050nq");
+        type("alias remove oli@acme.example", "user remove olive@acme.example");
+        acme.send(404, "GET", oli, "");
+    }
+
+    @Test
+    void deletingKeepsMailAndHoldAndGivesThemToNoNewcomer() throws IOException {
+        receive(BOB, "evidence");
+        type("hold add " + BOB + " --reason lawsuit");
+        acme.send(204, "DELETE", "Users/" + acme.add(BOB), "");
+        assertThatThrownBy(() -> imap(BOB).close()).isInstanceOf(RefusedException.class);
+        acme.send(409, "POST", "Users", "{'userName':'" + BOB + "'}");
+        assertThat(type("hold list")).contains(BOB);
+        type("user enable " + BOB);
+        acme.add(BOB);
+        assertThat(inbox(BOB)).isEqualTo(1);
+    }
+
+    @Test
+    void listsAndTeamMailboxesFollowGroups() throws IOException {
+        String a = acme.add("a@acme.example");
+        String b = acme.add("b@acme.example");
+        String c = acme.add("c@acme.example");
+        String sales = acme.group("Sales", a);
+        String leads = acme.group("Leads", b);
+        type("list add all@acme.example --owner " + ANN + " " + ANN, "mailbox add desk@acme.example");
+        try (Web api = web().token("--scope tenant --tenant acme")) {
+            for (String link : List.of("Sales all", "sales desk", "Leads all")) {
+                assertThat(api.post(
+                                        "/api/scim/link",
+                                        "{'group':'" + link.replace(" ", "','address':'") + "@acme.example'}")
+                                .status())
+                        .isEqualTo(200);
+            }
+        }
+        type("user rename desk@acme.example help@acme.example");
+        Supplier<String> state =
+                () -> (directory().lists().get("all@acme.example").members() + " "
+                                + directory().delegation("help@acme.example").members())
+                        .replace("@acme.example", "");
+        assertThat(state.get()).isEqualTo("[a, ann, b] [a]");
+        acme.patch(204, sales, "{'op':'Add','path':'members','value':" + members(a, b, c) + "}");
+        assertThat(state.get()).isEqualTo("[a, ann, b, c] [a, b, c]");
+        acme.patch(204, sales, "{'op':'Remove','path':'members','value':" + members(a, b) + "}");
+        assertThat(state.get()).isEqualTo("[ann, b, c] [c]");
+        assertThat(acme.find("Groups", "members[value eq '" + c + "']")).hasSize(1);
+        assertThat(acme.send(200, "GET", sales + "?excludedAttributes=members", "")
+                        .has("members"))
+                .isFalse();
+        acme.send(200, "PUT", sales, "{'displayName':'Trade','members':" + members(a, c) + "}");
+        acme.send(204, "DELETE", "Users/" + c, "");
+        acme.send(204, "DELETE", leads, "");
+        assertThat(state.get()).isEqualTo("[a, ann] [a]");
+        type(
+                "scim unlink Trade help@acme.example --tenant acme",
+                "list remove all@acme.example",
+                "list add all@acme.example --owner " + ANN);
+        acme.patch(204, sales, "{'op':'replace','path':'members','value':" + members(b) + "}");
+        assertThat(state.get()).isEqualTo("[] []");
+    }
+
+    @Test
+    void disablingEverybodyIsHeldBackUntilItIsReleased() throws IOException {
+        try (Provider mass = newTenant("mass")) {
+            List<String> users = new ArrayList<>();
+            for (int n = 0; n < 6; n++) {
+                users.add("Users/" + mass.add(n + "@mass.example"));
+            }
+            for (int n = 0; n < 5; n++) {
+                mass.patch(n < 2 ? 200 : 429, users.get(n), DISABLE);
+            }
+            mass.send(429, "DELETE", users.getLast(), "");
+            mass.patch(200, users.getFirst(), DISABLE);
+            assertThat(Tenants.users(directory(), "mass"))
+                    .filteredOn(DirectoryImage.User::enabled)
+                    .hasSize(4);
+            assertThat(run("status").toString()).contains("SCIM are held back");
+            assertThat(type("scim show --tenant mass")).contains("2@mass.example", "5@mass.example");
+            type("scim release --tenant mass");
+            for (String each : users) {
+                mass.patch(200, each, DISABLE);
+            }
+            assertThat(Tenants.users(directory(), "mass")).noneMatch(DirectoryImage.User::enabled);
+            assertThat(run("status").toString()).doesNotContain("SCIM are held back");
+
+            JsonNode page = mass.send(200, "GET", "Users?startIndex=5&count=3&attributes=userName", "");
+            assertThat(page.get("totalResults").intValue()).isEqualTo(6);
+            assertThat(page.findValuesAsText("userName")).containsExactly("4@mass.example", "5@mass.example");
+            assertThat(page.findValues("active")).isEmpty();
+        }
+    }
+
+    @Test
+    void aTokenReachesOnlyScimAndOnlyItsTenant() throws IOException {
+        try (Provider zebra = new Provider("--scope scim --tenant zebra");
+                Provider host = new Provider("--scope scim");
+                Provider admin = new Provider("--scope cluster");
+                Web nobody = web()) {
+            String zed = zebra.add(ZED);
+            String herd = zebra.group("zebra-herd", zed);
+            for (Provider other : List.of(acme, host)) {
+                assertThat(other.send(200, "GET", "Users", "") + " " + other.send(200, "GET", "Groups", ""))
+                        .doesNotContain("zebra");
+                assertThat(other.find("Users", "userName eq '" + ZED + "'")).isEmpty();
+                other.patch(404, "Users/" + zed, DISABLE);
+                other.send(404, "DELETE", herd, "");
+                other.send(400, "POST", "Users", "{'userName':'new@zebra.example'}");
+                other.send(400, "POST", "Groups", "{'displayName':'x','members':" + members(zed) + "}");
+                assertThat(other.web.send("GET", "/api/user/list", "").status()).isEqualTo(403);
+            }
+            admin.send(403, "GET", "Users", "");
+            assertThat(nobody.send("GET", "/scim/v2/Users", "").status()).isEqualTo(401);
+            type("tenant limit zebra --users 1");
+            assertThat(zebra.send(400, "POST", "Users", "{'userName':'two@zebra.example'}")
+                            .toString())
+                    .contains("may have 1 users");
+            type("tenant suspend zebra");
+            zebra.send(403, "GET", "Users", "");
+            type("tenant resume zebra", "domain prop zebra.example tenant=");
+            zebra.send(404, "GET", "Users/" + zed, "");
+            host.send(200, "GET", "Users/" + zed, "");
+        }
+    }
+
+    @Test
+    void anAdministratorCanBeDisabledButGetsNoOtherAddress() throws IOException {
+        String boss = "Users/" + acme.add("boss@acme.example");
+        type("role grant boss@acme.example tenant --tenant acme");
+        acme.patch(403, boss, replace("userName", "mine@acme.example"));
+        acme.send(403, "POST", "Users", "{'userName':'boss+bank@acme.example'}");
+        acme.patch(200, boss, DISABLE, replace("userName", "0a21boss@acme.example"));
+        assertThat(user("boss@acme.example").enabled()).isFalse();
+    }
+
+    @Test
+    void badRequestsGetScimErrors() throws IOException {
+        for (String body : List.of("{", "[]", "{}", "{'userName':7}", "{'userName':'a b@acme.example'}")) {
+            assertThat(acme.send(400, "POST", "Users", body).get("scimType").asText())
+                    .startsWith("invalid");
+        }
+        acme.send(400, "GET", "Users?filter=userName", "");
+        acme.send(400, "GET", "Users?count=many", "");
+        acme.send(404, "GET", "Printers", "");
+        acme.send(405, "DELETE", "Users", "");
+        acme.send(501, "POST", "Bulk", "{}");
+    }
+}

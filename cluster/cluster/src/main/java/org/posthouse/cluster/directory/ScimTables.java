@@ -1,0 +1,73 @@
+package org.posthouse.cluster.directory;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.posthouse.cluster.Registry;
+import org.posthouse.cluster.change.Decision;
+import org.posthouse.cluster.change.RegistryUpdated;
+import org.posthouse.cluster.change.UpdateRegistry;
+
+/// The tables of the registry in which SCIM keeps its state.
+public final class ScimTables {
+    public static final String USERS = UserRecords.PREFIX + "scim";
+
+    /// By [#owner] and id.
+    public static final String GROUPS = "scim-groups";
+
+    /// A key is a team mailbox's stored name or a list's address, and then a group's key. The value is the group's key.
+    public static final String LINKS = UserRecords.PREFIX + "scim-links";
+
+    /// By [#owner].
+    public static final String BRAKES = "scim-brakes";
+
+    /// By [#owner], while changes are held back: when the losses began.
+    public static final String HELD = "scim-held";
+
+    private static final List<String> OF_TENANTS = List.of(GROUPS, BRAKES, HELD);
+    private static final String HOST = "-";
+
+    private ScimTables() {}
+
+    /// Returns what a tenant's keys begin with.
+    public static String owner(String tenant) {
+        return tenant.equals(Tenants.HOST) ? HOST : tenant;
+    }
+
+    public static String tenantOf(String key) {
+        String owner = UserRecords.owner(key);
+        return owner.equals(HOST) ? Tenants.HOST : owner;
+    }
+
+    /// Returns the tenant whose groups, links or brake a write changes.
+    public static Optional<String> tenantOf(UpdateRegistry.Write write) {
+        if (write.table().equals(LINKS)) {
+            return Optional.of(tenantOf(write.key().substring(write.key().indexOf(' ') + 1)));
+        }
+        return OF_TENANTS.contains(write.table()) ? Optional.of(tenantOf(write.key())) : Optional.empty();
+    }
+
+    /// For `status`.
+    public static Stream<Providers.Problem> problems(Registry registry) {
+        return registry.table(HELD).entrySet().stream()
+                .map(each -> new Providers.Problem(
+                        Providers.Kind.SCIM_HELD,
+                        ProviderScopes.label(tenantOf(each.getKey()))
+                                + "too many users were disabled or lost addresses",
+                        Long.parseLong(each.getValue().value())));
+    }
+
+    /// Adds to a decision that removes a tenant or a list, so that the next of that name inherits nothing.
+    static Decision forgetting(Registry registry, String name, Decision decision) {
+        List<UpdateRegistry.Write> writes = Stream.concat(OF_TENANTS.stream(), Stream.of(LINKS))
+                .flatMap(table -> UserRecords.of(registry, table, name).keySet().stream()
+                        .map(key -> UpdateRegistry.Write.remove(table, key)))
+                .toList();
+        return writes.isEmpty() || !decision.reply().accepted()
+                ? decision
+                : new Decision(
+                        Stream.concat(decision.events().stream(), Stream.of(new RegistryUpdated(writes, "")))
+                                .toList(),
+                        decision.reply());
+    }
+}
