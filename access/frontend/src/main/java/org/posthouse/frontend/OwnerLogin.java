@@ -119,7 +119,8 @@ final class OwnerLogin implements Login {
 
     /// Only a node can say whose token it is; the owner verifies it again.
     private Outcome byToken(Attempt attempt, long until) throws IOException {
-        Optional<DirectoryClient.Verified> verified = locator.verify(attempt.credentials(), left(until));
+        Optional<DirectoryClient.Verified> verified =
+                locator.verify(attempt.credentials().from(attempt.remote()), left(until));
         return verified.isEmpty() || verified.get().user().isEmpty()
                 ? new Refused()
                 : once(attempt.of(verified.get().user()), until);

@@ -62,6 +62,7 @@ class TicketsTest {
         assertThat(counts(text, "front-end:f2")).isFalse();
         assertThat(issue(TICKET)).isEqualTo(text);
         assertThat(issue(new Ticket(TICKET.user(), new UUID(1, 3), 7, 99))).isNotEqualTo(text);
+        assertThat(Tickets.read(issue(TICKET.by("Ann's téléphone 2.0")))).contains(TICKET.by("Ann's téléphone 2.0"));
     }
 
     @Test

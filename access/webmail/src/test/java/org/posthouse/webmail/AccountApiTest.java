@@ -300,6 +300,8 @@ class AccountApiTest {
         cluster.run(new OpenIdClient("", settings, MockProvider.CLIENT, sealed).set());
         assertThat(signIn(provider, right)).isEqualTo("/mail/");
 
+        assertThat(signIn(provider, right.andThen(claims -> claims.put("sub", "successor"))))
+                .endsWith("refused");
         provider.authentication = "none";
         assertThat(signIn(provider, right)).endsWith("refused");
         cluster.run(new OpenIdClient("", settings, MockProvider.CLIENT, "").set());

@@ -51,13 +51,13 @@ public final class HttpConnection {
     /// Sends a request and reads the whole response.
     ///
     /// @param headers besides `Host` and `Content-Length`
-    /// @param body sent with POST, PUT, PROPFIND and REPORT only
+    /// @param body sent with POST, PUT, PATCH, PROPFIND and REPORT only
     public Response send(String method, URI uri, Map<String, String> headers, byte[] body) throws IOException {
         return exchange(
                 method,
                 uri,
                 headers,
-                method.matches("POST|PUT|PROPFIND|REPORT") ? new ByteArrayEntity(body, null) : null,
+                method.matches("POST|PUT|PATCH|PROPFIND|REPORT") ? new ByteArrayEntity(body, null) : null,
                 this::body);
     }
 
