@@ -32,6 +32,7 @@ import org.posthouse.cluster.directory.Delegation;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DomainView;
 import org.posthouse.cluster.directory.LegalHolds;
+import org.posthouse.cluster.directory.ScimTables;
 import org.posthouse.cluster.directory.SendRight;
 import org.posthouse.cluster.directory.Tenants;
 import org.posthouse.cluster.directory.UserRecords;
@@ -156,7 +157,7 @@ public record CommandRules(Caller caller, ClusterImage image) {
                 Stream.of(Needs.CLUSTER);
             case Command.OfNode _, Command.OfFrontEnd _, Command.SetClusterProperty _ -> Stream.of(Needs.CLUSTER);
             case AcmeCommand _, MailFlowCommand _, MailMoveCommand _, ProviderCommand _ -> Stream.of(Needs.CLUSTER);
-            case ReportAddress _ -> Stream.of(Needs.CLUSTER);
+            case ReportAddress _, UserImportCommand.Provision _ -> Stream.of(Needs.CLUSTER);
             case PublicAddressCommand _, RestoreCommand _, ScanCommand _, SetSite _ -> Stream.of(Needs.CLUSTER);
         };
     }
@@ -210,6 +211,10 @@ public record CommandRules(Caller caller, ClusterImage image) {
                     .map(user -> new Needs(Permission.MANAGE_HOLDS, List.of(), List.of(user.address()), false))
                     .orElse(Needs.CLUSTER);
         }
+        Optional<String> provisioned = ScimTables.tenantOf(write);
+        if (provisioned.isPresent()) {
+            return Needs.ofTenant(provisioned.get());
+        }
         if (write.table().equals(SenderTable.NAME)) {
             String scope = SenderTable.scopeOf(write.key());
             // With the @, a user's own page does not count as seeing the domain.
@@ -217,7 +222,8 @@ public record CommandRules(Caller caller, ClusterImage image) {
                     ? Needs.CLUSTER
                     : new Needs(Permission.MANAGE_PEOPLE, List.of(), List.of("@" + scope), false);
         }
-        boolean ofAccount = List.of(UserRecords.SECOND_FACTORS, UserRecords.APP_PASSWORDS, UserRecords.ROOMS)
+        boolean ofAccount = List.of(
+                        UserRecords.SECOND_FACTORS, UserRecords.APP_PASSWORDS, UserRecords.OPENID, UserRecords.ROOMS)
                 .contains(write.table());
         return ofAccount
                 ? RegistryTable.owner(image, write.key())

@@ -34,6 +34,7 @@ public record Console(
         new TeamPages(cluster).register(routes);
         new WayPages(cluster).register(routes);
         new TenantPages(cluster).register(routes);
+        ScimPage.register(routes);
         new ImportPages(operations).register(routes);
         new AddressPages(cluster).register(routes);
         new DnsPages(cluster).register(routes);

@@ -23,6 +23,7 @@ import org.posthouse.cluster.change.RestoreEvent;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.LegalHolds;
+import org.posthouse.cluster.directory.ScimTables;
 import org.posthouse.cluster.directory.UserRecords;
 import org.posthouse.cluster.moves.MailMoves;
 import org.posthouse.cluster.recovery.CopyRepair;
@@ -44,13 +45,15 @@ record ConfigurationRestore(BackupNode host, ClusterImage saved, ResultDraft rep
             "user.unconfirmed",
             LegalHolds.ENDS,
             UserRecords.UNTOLD_WAYS,
+            ScimTables.BRAKES,
+            ScimTables.HELD,
             MailMoves.TABLE,
             MailMoves.PAUSES,
             RecoveredGroups.TABLE,
             CopyRepair.TABLE);
 
     /// Credentials that are revoked by removing them.
-    static final Set<String> REVOCABLE = Set.of(UserRecords.APP_PASSWORDS, "user.tokens");
+    static final Set<String> REVOCABLE = Set.of(UserRecords.APP_PASSWORDS, UserRecords.OPENID, "user.tokens");
 
     void settings(String point) throws IOException {
         host.require(new RestoreCommand.RestoreSettings(new RestoreEvent.SettingsRestored(
