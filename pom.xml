@@ -108,6 +108,7 @@
     <html-sanitizer.version>20261103.2</html-sanitizer.version>
     <jsoup.version>1.24.1</jsoup.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
+    <webauthn4j.version>0.32.0.RELEASE</webauthn4j.version>
     <re2j.version>1.8</re2j.version>
     <!-- These two are also part of the paths in console's Assets. -->
     <htmx.version>2.0.10</htmx.version>
@@ -245,6 +246,7 @@
       <dependency><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId><version>${dnsjava.version}</version></dependency>
       <dependency><groupId>gg.jte</groupId><artifactId>jte-runtime</artifactId><version>${jte.version}</version></dependency>
       <dependency><groupId>io.nayuki</groupId><artifactId>qrcodegen</artifactId><version>${qrcodegen.version}</version></dependency>
+      <dependency><groupId>com.webauthn4j</groupId><artifactId>webauthn4j-core</artifactId><version>${webauthn4j.version}</version></dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>htmx.org</artifactId><version>${htmx.version}</version></dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>picocss__pico</artifactId><version>${pico.version}</version></dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${hdrhistogram.version}</version></dependency>

@@ -1,7 +1,13 @@
 @import java.util.List
+@import org.posthouse.cluster.ClusterImage
+@import org.posthouse.cluster.directory.DirectoryImage.User
+@import org.posthouse.http.SecondFactors
 @import org.posthouse.http.WebSession
 @import org.posthouse.directory.AppPassword
 @param PageFrame frame
+@param ClusterImage image
+@param User user
+@param String whyNoPasskeys
 @param boolean ldap
 @param boolean factor
 @param int recoveryCodes
@@ -23,19 +29,30 @@
       @endif
     `)
     @template.part.card(title = "Second factor", body = @`
-      <p class="muted">With a code from your phone, a stolen password opens neither this page nor your mail.</p>
-      @if(factor)
-        <p>@template.part.badge(text = "on", tone = "good") ${Text.count(recoveryCodes, "recovery code")} left. For a new phone or new codes, turn it off and on again.</p>
+      <p class="muted">With a passkey or a code from your phone, a stolen password opens neither this page nor your mail.</p>
+      @if(SecondFactors.hasApp(image, user))
+        <p>@template.part.badge(text = "on", tone = "good") For a new phone, turn it off and on again.</p>
         @template.part.form(action = "/account/second-factor/remove", submit = "Turn off", look = "danger", body = @`
           @template.part.password()
           @template.part.field(label = "Code or recovery code", name = "code", autocomplete = "one-time-code")
         `)
+      @elseif(factor)
+        <p>@template.part.badge(text = "on", tone = "good") By passkey.</p>
+        <p><a class="button quiet" href="/account/second-factor">Add an authenticator app</a></p>
       @else
         <p>@template.part.badge(text = "off", tone = "warn")</p>
         <a class="button" href="/account/second-factor">Set up a second factor</a>
       @endif
+      @if(factor)
+        <details>
+          <summary>${Text.count(recoveryCodes, "recovery code")} left</summary>
+          @template.part.form(action = "/account/recovery-codes", submit = "Replace the codes", look = "quiet", body = @`@template.part.password()`)
+        </details>
+      @endif
     `)
   </div>
+  @template.accountPasskeys(frame, image, user, whyNoPasskeys)
+  @if(!ldap)@template.accountSecondAddress(image, user)@endif
   @template.part.card(title = "App passwords", lead = "One for each mail program, so that you can revoke it alone. They do not work on this page.", body = @`
     @template.part.table(columns = "Name|Created|Actions", empty = appPasswords.isEmpty(),
         otherwise = factor ? "You have none, and your mail programs need one." : "You have none.", rows = @`

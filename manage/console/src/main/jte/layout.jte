@@ -19,6 +19,7 @@
   <script src="${Assets.url("htmx.min.js")}" defer></script>
   <script src="${Assets.url("live.js")}" defer></script>
   <script src="${Assets.url("copy.js")}" defer></script>
+  <script src="${Assets.url("passkeys.js")}" defer></script>
   <script src="${Assets.url("console.js")}"></script>
 </head>
 <body class="${frame.caller().isEmpty() ? "alone" : "framed"}" hx-target="main" hx-select="main" hx-swap="outerHTML">

@@ -9,6 +9,7 @@
 !{String query = Text.url("", "address", user.address());}
 !{var tabs = new ArrayList<>(List.of("/people/user" + query, "Account", "/people/user/access" + query, user.team() ? "Members" : "Delegates",
     "/people/user/rules" + query, "Rules", "/people/user/senders" + query, "Senders"));}
+!{if (!user.team()) tabs.addAll(2, List.of("/people/user/sign-in" + query, "Sign-in"));}
 !{if (frame.may(SEARCH_MAIL)) tabs.addAll(List.of("/people/user/folders" + query, "Folders"));}
 @template.layout(frame = frame, title = Text.address(user.address()), lead = user.displayName(), actions = actions, body = @`
   @template.part.tabs(frame.path() + query, tabs)

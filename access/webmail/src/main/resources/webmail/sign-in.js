@@ -2,7 +2,11 @@
 import {form} from './dialogs.js';
 import {brand, checkbox, field, h, logo} from './dom.js';
 import {Refusal, request, session} from './jmap.js';
-import {knows, t} from './words.js';
+import {askPasskey} from './passkey.js';
+import {knows, longDate, t} from './words.js';
+
+/** The status of a right password or passkey that is not enough. */
+const MORE_NEEDED = 428;
 
 /** The server explains in English, so the usual refusals get words of our own. */
 const post = (path, body, wrong) => request(`/mail/api/${path}`, {body, anonymous: true}).catch(failure => {
@@ -10,7 +14,7 @@ const post = (path, body, wrong) => request(`/mail/api/${path}`, {body, anonymou
 });
 
 /** With mail on the screen it takes another tab, and this one asks for the result when it is looked at again. */
-function provider(remembered, signedIn) {
+function provider(offered, remembered, signedIn) {
   const place = h('div.provider');
   const link = h('a.button', {
     href: '/mail/api/openid',
@@ -21,8 +25,46 @@ function provider(remembered, signedIn) {
         () => link.isConnected && request('/mail/api/me').then(me => me.signedIn && signedIn()));
     },
   }, t('signIn.provider'));
-  request('/mail/api/me').then(me => me.openId && place.append(h('p', t('signIn.or')), link));
+  offered.then(me => me.openId && place.append(h('p', t('signIn.or')), link));
   return place;
+}
+
+/**
+ * The button for a passkey, or where it is to be found.
+ * @param {Promise<{webUrl?: string}>} offered
+ * @param {boolean} second whether the password came first
+ * @param {() => boolean} remembered
+ * @param {() => void} signedIn
+ */
+function passkey(offered, second, remembered, signedIn) {
+  const place = h('div.provider.passkey');
+  const button = form(async () => {
+    const answer = await askPasskey(await post('sign-in/passkey/options', {second}, t('signIn.wrongPasskey'))).catch(() => {
+      throw new Refusal({detail: t('signIn.noPasskey')});
+    });
+    await post('sign-in/passkey', {answer, remember: remembered()}, t('signIn.wrongPasskey')).catch(failure => {
+      throw failure.problem?.status === MORE_NEEDED ? new Refusal({detail: t('signIn.passwordFirst')}) : failure;
+    });
+    signedIn();
+  }, h('button', t('signIn.passkey')));
+  offered.then(({webUrl}) => {
+    if (!webUrl) return;
+    place.append(webUrl === location.origin ? button : h('p', t('signIn.passkeyElsewhere', {url: webUrl})));
+    if (!second) place.append(h('p', h('a', {href: '/sign-in/forgot', target: session.username && '_blank'}, t('signIn.forgot'))));
+  });
+  return place;
+}
+
+/**
+ * Leads to the page where a second factor is set up.
+ * @param {HTMLElement} card
+ * @param {string} text
+ * @param {() => void} goOn
+ */
+function askToEnrol(card, text, goOn) {
+  card.replaceChildren(h('h1', t('signIn.second')), form(goOn, h('p', text),
+    h('a.button.primary', {href: '/account', target: '_blank'}, t('signIn.enrol')), h('button', t('signIn.continue'))));
+  card.querySelector('a').focus();
 }
 
 /** Resolves once there is a session. */
@@ -34,14 +76,19 @@ export function signIn() {
     onclose: () => cover.isConnected && cover.showModal(),
   }, h('div.brand', logo(), brand.name), card);
   const {promise, resolve} = Promise.withResolvers();
+  const offered = request('/mail/api/me');
 
   function askPassword(problem) {
     const remember = checkbox(t('signIn.remember'), {name: 'remember'});
     const remembered = () => remember.control.checked;
     card.replaceChildren(h('h1', t('signIn')), form(async ({address, password}) => {
       const body = {address: address.trim(), password, remember: remembered()};
-      const {needsCode} = await post('sign-in', body, t('signIn.wrong'));
-      if (needsCode) askCode(remembered());
+      const begun = await post('sign-in', body, t('signIn.wrong')).catch(failure => {
+        if (failure.problem?.status !== MORE_NEEDED) throw failure;
+      });
+      if (!begun) askToEnrol(card, t('signIn.factorRequired'), () => askPassword(''));
+      else if (begun.needsCode) askCode(remembered(), begun.hasPasskey);
+      else if (begun.factorDue) askToEnrol(card, t('signIn.factorDue', {date: longDate(begun.factorDue)}), resolve);
       else resolve();
     },
     session.username && h('p.muted', t('signIn.again')),
@@ -52,12 +99,12 @@ export function signIn() {
     field(t('password'),
       h('input', {name: 'password', type: 'password', required: true, autocomplete: 'current-password'})),
     remember,
-    h('button.primary', t('signIn'))), provider(remembered, resolve));
+    h('button.primary', t('signIn'))), provider(offered, remembered, resolve), passkey(offered, false, remembered, resolve));
     card.querySelector('.problem').textContent = problem;
     card.querySelector(session.username ? '[name=password]' : 'input').focus();
   }
 
-  function askCode(remember) {
+  function askCode(remember, hasPasskey) {
     card.replaceChildren(h('h1', t('signIn.second')), form(
       ({code}) => post('sign-in/code', {code, remember}, t('signIn.wrongCode')).then(resolve, failure => {
         if (failure.problem?.status !== 401) throw failure;
@@ -67,6 +114,7 @@ export function signIn() {
       field(t('signIn.code'),
         h('input.code', {name: 'code', required: true, autocomplete: 'one-time-code', autocapitalize: 'off'})),
       h('button.primary', t('signIn'))));
+    if (hasPasskey) card.append(passkey(offered, true, () => remember, resolve));
     card.querySelector('input').focus();
   }
 

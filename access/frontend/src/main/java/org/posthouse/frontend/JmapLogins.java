@@ -9,6 +9,7 @@ import org.posthouse.frontend.WebCredentials.Authorization;
 import org.posthouse.frontend.WebCredentials.Cookie;
 import org.posthouse.link.Link;
 import org.posthouse.login.AccessLog.Result;
+import org.posthouse.login.AppPasswordRequiredException;
 import org.posthouse.login.LoginThrottle;
 import org.posthouse.session.LoginGate;
 import org.posthouse.wire.Duplex;
@@ -58,6 +59,9 @@ final class JmapLogins {
         try {
             verified = locator.verify(
                     authorization.credentials().from(client.remote()), Locator.Limits.DEFAULT.patience());
+        } catch (AppPasswordRequiredException e) {
+            gate.log(Result.APP_PASSWORD_REQUIRED, said);
+            throw new HttpRefusal(401, e.getMessage());
         } catch (IOException _) {
             gate.log(Result.UNAVAILABLE, said);
             throw noDirectory();

@@ -21,6 +21,7 @@ import org.posthouse.directory.DirectoryClient;
 import org.posthouse.directory.DirectoryClient.Located;
 import org.posthouse.directory.DirectoryClient.Verified;
 import org.posthouse.link.Link;
+import org.posthouse.login.AppPasswordRequiredException;
 import org.posthouse.login.Sasl.Credentials;
 import org.posthouse.login.ScramSalt;
 import org.posthouse.smtp.IncomingPolicy;
@@ -211,6 +212,9 @@ final class Locator implements AddressBook {
                     return outcome.answer();
                 }
                 if (outcome != null) {
+                    if (outcome.failure() instanceof AppPasswordRequiredException answer) {
+                        throw answer;
+                    }
                     underWay--;
                     last = outcome.failure();
                 }

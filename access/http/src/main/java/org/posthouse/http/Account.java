@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.AccessCommand;
 import org.posthouse.cluster.change.Command;
+import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.directory.AppPassword;
 import org.posthouse.directory.RandomSecrets;
@@ -68,19 +69,54 @@ public final class Account {
     /// Sets up a second factor. Every session that began with the password alone ends, in mail programs too.
     public Enrolled addSecondFactor(String password, Totp key, String code) throws IOException {
         User checked = check(password);
-        List<String> recovery =
-                Stream.generate(RandomSecrets::typable).limit(RECOVERY_CODES).toList();
+        SecondFactors.Recovery recovery = drawRecovery();
         submit(
                 "set up a second factor",
-                access.factors.add(image(), user, key, code, recovery, access.now()),
+                access.factors.add(image(), user, key, code, recovery),
                 new AccessCommand.SignOut(user.address()));
-        return new Enrolled(newSession(checked), recovery);
+        return new Enrolled(newSession(checked), recovery.codes());
+    }
+
+    /// Replaces the recovery codes.
+    public List<String> newRecoveryCodes(String password) throws IOException {
+        check(password);
+        ClusterImage image = image();
+        if (!SecondFactors.has(image, user)) {
+            throw new IllegalArgumentException("you have no second factor");
+        }
+        SecondFactors.Recovery recovery = drawRecovery();
+        submit("replace the recovery codes", UpdateRegistry.of("", SecondFactors.withRecovery(image, user, recovery)));
+        return recovery.codes();
+    }
+
+    SecondFactors.Recovery drawRecovery() {
+        return new SecondFactors.Recovery(
+                Stream.generate(RandomSecrets::typable).limit(RECOVERY_CODES).toList(), access.now(), client());
+    }
+
+    public OwnPasskeys passkeys() {
+        return new OwnPasskeys(access, this);
+    }
+
+    /// Names the address for password links.
+    ///
+    /// @return whether it is confirmed already; if not, a link has been sent there
+    public boolean setSecondAddress(String password, String address) throws IOException {
+        return access.resets().setAddress(check(password), address, client);
+    }
+
+    public void removeSecondAddress() throws IOException {
+        submit("remove the second address", SecondAddress.remove(image(), user));
+    }
+
+    String client() {
+        return client.getHostAddress();
     }
 
     public void removeSecondFactor(String password, String code) throws IOException {
         check(password);
-        access.signIn().checkCode(image(), user, code, client);
-        submit("turn off the second factor", SecondFactors.remove(image(), user));
+        SecondFactors.Use use = access.signIn().checkCode(image(), user, code, client);
+        submit("turn off the second factor", SecondFactors.removeApp(image(), user, use));
     }
 
     /// @return the app password, which is not kept
@@ -175,16 +211,16 @@ public final class Account {
         return operations.runOwn(user.address(), client, operation, arguments);
     }
 
-    private User check(String password) {
+    User check(String password) {
         return access.signIn().checkPassword(user.address(), password, client);
     }
 
-    private void submit(String what, Command... commands) throws IOException {
+    void submit(String what, Command... commands) throws IOException {
         access.administration.submit(user.address(), client, what, commands);
     }
 
     /// Opens a session, unless an administrator has set another password meanwhile.
-    private String newSession(User checked) throws IOException {
+    String newSession(User checked) throws IOException {
         ClusterImage image = image();
         User now = RegistryTable.owner(image, user.storedAs())
                 .filter(known -> known.ldap().isPresent()

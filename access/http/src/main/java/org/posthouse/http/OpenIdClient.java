@@ -38,7 +38,7 @@ public record OpenIdClient(String scope, OidcProvider provider, String id, Strin
                 .map(_ -> UpdateRegistry.of("webmail no longer offers single sign-on", TABLE.remove(key(scope))));
     }
 
-    private static String key(String scope) {
+    static String key(String scope) {
         return scope.equals(Tenants.HOST) ? RegistryTable.NOBODY : scope;
     }
 }

@@ -191,7 +191,7 @@ public final class OpenIdFlow {
         return claims;
     }
 
-    private JsonNode configuration(OidcProvider provider) throws IOException {
+    JsonNode configuration(OidcProvider provider) throws IOException {
         Configuration last = known;
         if (last != null && last.provider().equals(provider) && clock.millis() < last.until()) {
             return last.json();
@@ -234,7 +234,7 @@ public final class OpenIdFlow {
         }
     }
 
-    private static URI https(String url) throws IOException {
+    static URI https(String url) throws IOException {
         try {
             URI uri = URI.create(url);
             if (url.matches("https://[!-~]{1,2000}") && uri.getHost() != null) {

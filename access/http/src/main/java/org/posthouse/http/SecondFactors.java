@@ -15,6 +15,7 @@ import org.posthouse.directory.RandomSecrets;
 import org.posthouse.feature.RegistryTable;
 
 /// Users' [Totp] keys and recovery codes. Using a code is a compare-and-set, so it works once in the whole cluster.
+/// The entry of a user who has only [Passkey]s has no key.
 public final class SecondFactors {
     private static final RegistryTable<Factor> TABLE = new RegistryTable<>(UserRecords.SECOND_FACTORS, Factor.class);
 
@@ -22,9 +23,26 @@ public final class SecondFactors {
 
     /// @param lastStep of the newest code that was used
     /// @param recoverySecrets hashes of the unused recovery codes, with spaces between
-    record Factor(long lastStep, String recoverySecrets) {
+    /// @param created and `client`: when and from where it was set up; 0 and `""` if that is not known
+    record Factor(long lastStep, String recoverySecrets, long created, String client) {
+        Factor {
+            client = client == null ? "" : client;
+        }
+
+        Factor with(long step, String hashes) {
+            return new Factor(step, hashes, created, client);
+        }
+
         List<String> recovery() {
             return recoverySecrets.isEmpty() ? List.of() : List.of(recoverySecrets.split(" "));
+        }
+    }
+
+    /// New recovery codes, with when and from where they were asked for.
+    record Recovery(List<String> codes, long created, String client) {
+        private Factor factor(long step) {
+            return new Factor(
+                    step, codes.stream().map(SecondFactors::hash).collect(Collectors.joining(" ")), created, client);
         }
     }
 
@@ -47,6 +65,11 @@ public final class SecondFactors {
         return image.registry().get(TABLE.name(), user.storedAs()).isPresent();
     }
 
+    /// Whether the user has an authenticator app.
+    public static boolean hasApp(ClusterImage image, User user) {
+        return !TABLE.secret(image, user.storedAs()).isEmpty();
+    }
+
     /// How many recovery codes are unused.
     public static int recoveryCodes(ClusterImage image, User user) {
         return TABLE.get(image, user.storedAs())
@@ -54,25 +77,46 @@ public final class SecondFactors {
                 .orElse(0);
     }
 
-    /// Returns the command that removes a user's second factor.
+    /// Returns the command that removes all of a user's second factors, passkeys too.
     public static UpdateRegistry remove(ClusterImage image, User user) {
         if (!has(image, user)) {
             throw new IllegalArgumentException(user.address() + " has no second factor");
         }
-        return UpdateRegistry.of("", TABLE.remove(user.storedAs()));
+        List<Write> writes =
+                new ArrayList<>(List.of(TABLE.remove(user.storedAs()).ifUnchanged(image.registry())));
+        Passkey.of(image, user).forEach(passkey -> writes.add(Passkey.TABLE.remove(passkey.key(user))));
+        return new UpdateRegistry(writes, "");
+    }
+
+    static UpdateRegistry removeApp(ClusterImage image, User user, Use use) {
+        return Passkey.of(image, user).isEmpty()
+                ? remove(image, user)
+                : UpdateRegistry.of("", use.write().withSecret(""));
+    }
+
+    /// Goes with each change of the user's passkeys, so that two changes cannot cross.
+    static Write withPasskeys(ClusterImage image, User user, int count) {
+        String key = user.storedAs();
+        return TABLE.get(image, key)
+                .filter(_ -> count > 0 || hasApp(image, user))
+                .map(factor -> write(image, user, factor, TABLE.secret(image, key)))
+                .orElseGet(() -> TABLE.remove(key).ifUnchanged(image.registry()));
+    }
+
+    static Write withRecovery(ClusterImage image, User user, Recovery recovery) {
+        long step = TABLE.get(image, user.storedAs()).map(Factor::lastStep).orElse(0L);
+        return write(image, user, recovery.factor(step), TABLE.secret(image, user.storedAs()));
     }
 
     /// @param code proves that the user's app has the key
-    UpdateRegistry add(ClusterImage image, User user, Totp key, String code, List<String> recovery, long now)
-            throws IOException {
-        if (has(image, user)) {
+    UpdateRegistry add(ClusterImage image, User user, Totp key, String code, Recovery recovery) throws IOException {
+        if (hasApp(image, user)) {
             throw new IllegalArgumentException("you have a second factor already; turn it off first");
         }
-        long step = key.step(code, now)
+        long step = key.step(code, recovery.created())
                 .orElseThrow(() -> new IllegalArgumentException("that code is wrong; check the clock of your phone"));
-        String hashes = recovery.stream().map(SecondFactors::hash).collect(Collectors.joining(" "));
         return UpdateRegistry.of(
-                "", write(image, user, new Factor(step, hashes), sealing.seal(Sealing.Kind.TOTP, key.secret())));
+                "", write(image, user, recovery.factor(step), sealing.seal(Sealing.Kind.TOTP, key.secret())));
     }
 
     /// Checks a code; empty if it is wrong or was used.
@@ -86,13 +130,16 @@ public final class SecondFactors {
         List<String> left = new ArrayList<>(factor.recovery());
         if (left.remove(hash(code))) {
             return Optional.of(
-                    new Use(write(image, user, new Factor(factor.lastStep(), String.join(" ", left)), sealed), 0));
+                    new Use(write(image, user, factor.with(factor.lastStep(), String.join(" ", left)), sealed), 0));
+        }
+        if (sealed.isEmpty()) {
+            return Optional.empty();
         }
         long step = new Totp(sealing.open(Sealing.Kind.TOTP, sealed))
                 .step(code, now)
                 .orElse(0);
         return step > factor.lastStep()
-                ? Optional.of(new Use(write(image, user, new Factor(step, factor.recoverySecrets()), sealed), step))
+                ? Optional.of(new Use(write(image, user, factor.with(step, factor.recoverySecrets()), sealed), step))
                 : Optional.empty();
     }
 

@@ -23,7 +23,7 @@ import org.posthouse.login.LoginThrottle;
 import org.posthouse.login.Sasl.Credentials;
 import org.posthouse.login.Secret;
 
-/// The ways to a session: a password, then perhaps a code; or an operator's link. A refusal is a [Problem].
+/// The ways to a session: a password, then perhaps a code; a passkey; or an operator's link. A refusal is a [Problem].
 public final class SignIn {
     static final int TYPED_CHARS_MAX = 1024;
     private static final Duration CODE_REMEMBERED = Duration.ofMinutes(2);
@@ -90,6 +90,20 @@ public final class SignIn {
                 List.of(use.write()));
         signedIn(user.address(), client, use.mechanism());
         return Optional.of(secret);
+    }
+
+    /// Checks a passkey, as the only step or the second, and returns the session's secret.
+    public String withPasskey(PasskeySignIn.Response response, InetAddress client) throws IOException {
+        Read read = access.reader.read();
+        PasskeySignIn.Proof proof = access.passkeys().check(read, response, client);
+        String secret = access.sessions.open(
+                read,
+                access.sessions.person(read.image(), proof.user()),
+                Stage.SIGNED_IN,
+                client.getHostAddress(),
+                proof.writes());
+        signedIn(proof.user().address(), client, PasskeySignIn.MECHANISM);
+        return secret;
     }
 
     /// Returns the secret of a link that signs an operator in once, whatever the rules say.

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -14,11 +15,13 @@ import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.directory.Directory;
+import org.posthouse.directory.FactorRule;
 import org.posthouse.directory.LoginGuard;
 import org.posthouse.directory.RandomSecrets;
 import org.posthouse.feature.LocalNode;
 import org.posthouse.link.call.Offer;
 import org.posthouse.login.LoginThrottle;
+import org.posthouse.wire.TrustedClock;
 
 /// Who is signed in, as one node sees it, and the keys that all nodes share.
 public final class WebAccess {
@@ -33,10 +36,13 @@ public final class WebAccess {
     final SignInMemory memory;
     final WebSessions sessions;
     final SecondFactors factors;
+    final OpenIdFlow openId;
 
     volatile Consumer<String> signedIn = _ -> {};
     private final InstantSource clock;
     private final SignIn signIn;
+    private final PasskeySignIn passkeys;
+    private final PasswordResets resets;
     private final WebmailSignIn webmail;
 
     /// @param directory a directory that knows no app passwords
@@ -57,8 +63,11 @@ public final class WebAccess {
         memory = new SignInMemory(node, limits, clock, nanos);
         sessions = new WebSessions(this, clock);
         factors = new SecondFactors(sealing);
+        passkeys = new PasskeySignIn(this);
+        resets = new PasswordResets(this, nanos);
         signIn = new SignIn(this, new LoginGuard(directory, limits, nanos, _ -> {}), nanos);
-        webmail = new WebmailSignIn(this, directory, new OpenIdFlow(sealing, clock));
+        openId = new OpenIdFlow(sealing, clock);
+        webmail = new WebmailSignIn(this, directory, openId);
     }
 
     /// Lets the other nodes report sign-ins to this one.
@@ -78,6 +87,26 @@ public final class WebAccess {
 
     public SignIn signIn() {
         return signIn;
+    }
+
+    public PasskeySignIn passkeys() {
+        return passkeys;
+    }
+
+    public PasswordResets resets() {
+        return resets;
+    }
+
+    /// Enforces the rules whose grace has ended, and removes dead links. The coordinator calls it.
+    public void applyDeadlines() throws IOException {
+        long now = TrustedClock.earliest(clock).toEpochMilli();
+        for (UpdateRegistry command : FactorRule.due(image(), now)) {
+            Reply _ = submit(command);
+        }
+        List<Write> dead = PasswordLink.dead(image(), now);
+        if (!dead.isEmpty()) {
+            Reply _ = submit(new UpdateRegistry(dead, ""));
+        }
     }
 
     public WebmailSignIn webmail() {

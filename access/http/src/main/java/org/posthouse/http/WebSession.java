@@ -11,6 +11,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.UserRecords;
+import org.posthouse.directory.FactorRule;
 import org.posthouse.directory.RandomSecrets;
 import org.posthouse.feature.RegistryTable;
 
@@ -149,6 +150,11 @@ public record WebSession(
         return now < expires
                 && (owner().equals(RegistryTable.NOBODY)
                         ? stillOperator(image, name)
-                        : user(image).isPresent());
+                        : user(image).filter(user -> !lacksFactor(image, user)).isPresent());
+    }
+
+    /// The console stays open, since that is where people set one up.
+    private boolean lacksFactor(ClusterImage image, User user) {
+        return stage == Stage.WEBMAIL && !byOpenId && FactorRule.overdue(image.registry(), user);
     }
 }

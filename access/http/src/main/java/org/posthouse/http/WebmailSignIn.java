@@ -18,6 +18,7 @@ import org.posthouse.cluster.directory.ProviderScopes;
 import org.posthouse.cluster.directory.Tenants;
 import org.posthouse.directory.AddressClaim;
 import org.posthouse.directory.Directory;
+import org.posthouse.directory.FactorRule;
 import org.posthouse.http.QuorumReader.Read;
 import org.posthouse.http.WebSession.Stage;
 import org.posthouse.login.AccessLog;
@@ -104,6 +105,9 @@ public final class WebmailSignIn {
     public SignIn.Begun withPassword(String name, String password, Browser browser) throws IOException {
         User user = access.signIn().identify(name, password, browser.client());
         Read read = newest(); // no older than the user: a second factor may have been added meanwhile
+        if (FactorRule.overdue(read.image().registry(), user)) {
+            throw new Problem(428, "your organisation requires a second factor; set one up at /account");
+        }
         if (!SecondFactors.has(read.image(), user)) {
             return new SignIn.Begun(open(read, user, browser, "password", List.of()), false);
         }
@@ -127,15 +131,25 @@ public final class WebmailSignIn {
         return Optional.of(open(read, user, browser, use.mechanism(), List.of(use.write(), usedUp)));
     }
 
+    /// Checks a passkey; see [SignIn#withPasskey].
+    public String withPasskey(PasskeySignIn.Response response, Browser browser) throws IOException {
+        Read read = newest();
+        PasskeySignIn.Proof proof = access.passkeys().check(read, response, browser.client());
+        return open(read, proof.user(), browser, PasskeySignIn.MECHANISM, proof.writes());
+    }
+
     /// Trades the console session that a sign-in has just opened for one of webmail, so that signing out of webmail
     /// leaves none behind. Never pass a secret from a cookie: it would get a longer life and more access.
     ///
-    /// @return empty if the user has a role or no webmail, and keeps the console's session
+    /// @return empty if the user has a role, no webmail or a second factor to set up, and keeps the console's
+    // session
     public Optional<String> insteadOfConsole(String secret, Browser browser) throws IOException {
         Read read = access.reader.read();
         Optional<WebSession> session = access.sessions.find(read.image(), secret, Stage.SIGNED_IN);
         Optional<User> user = session.flatMap(found -> found.user(read.image()))
-                .filter(found -> read.quorum() && onlyReadsMail(read.image(), found));
+                .filter(found -> read.quorum() && onlyReadsMail(read.image(), found))
+                .filter(found ->
+                        FactorRule.unmet(read.image().registry(), found).isEmpty());
         if (user.isEmpty()) {
             return Optional.empty();
         }

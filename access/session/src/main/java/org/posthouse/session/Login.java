@@ -57,7 +57,13 @@ public interface Login {
     }
 
     /// Wrong secret, unknown or disabled user: one answer for all.
-    record Refused() implements Outcome {}
+    ///
+    /// @param needsAppPassword whether it was instead the right password of a user who needs a second factor
+    record Refused(boolean needsAppPassword) implements Outcome {
+        public Refused() {
+            this(false);
+        }
+    }
 
     /// Nobody can tell, or serve the user, at the moment.
     ///

@@ -11,6 +11,7 @@ import org.posthouse.directory.Directory;
 import org.posthouse.directory.Directory.LogIn;
 import org.posthouse.directory.LoginGuard;
 import org.posthouse.feature.ServiceContext;
+import org.posthouse.login.AppPasswordRequiredException;
 import org.posthouse.login.ScramSalt;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
@@ -47,6 +48,8 @@ public record MailboxLogin(
                             : here;
                 }
             };
+        } catch (AppPasswordRequiredException _) {
+            return new Refused(true);
         } catch (IOException e) {
             LOG.warn("cannot check the log-in of {} now: {}", attempt.user(), e.toString());
             return NO_DIRECTORY;

@@ -16,6 +16,7 @@ import org.posthouse.link.LinkStream;
 import org.posthouse.link.Opening;
 import org.posthouse.link.SessionToken;
 import org.posthouse.link.SessionUpdate;
+import org.posthouse.login.AppPasswordRequiredException;
 import org.posthouse.login.Sasl.Credentials;
 import org.posthouse.login.Secret;
 import org.posthouse.mailstore.StoreException;
@@ -137,7 +138,10 @@ public final class SessionService implements LinkService {
         Optional<Login.Outcome> refusal = protocol.refusal(line, attempt);
         if (refusal.isPresent()) {
             stream.close();
-            return refusal.get();
+            return line.endsWith(AppPasswordRequiredException.TEXT)
+                            || line.endsWith(AppPasswordRequiredException.TEXT + '"')
+                    ? new Login.Refused(true)
+                    : refusal.get();
         }
         String ticket = text(next(stream, SessionUpdate.Kind.TICKET));
         return new Login.HandOver(line, stream, signature, ticket, SessionToken.NEW.after(first));

@@ -21,6 +21,7 @@ import org.posthouse.feature.ServiceContext;
 import org.posthouse.jobs.Tick;
 import org.posthouse.link.LinkServices;
 import org.posthouse.link.call.Offer;
+import org.posthouse.login.AppPasswordRequiredException;
 import org.posthouse.wire.Listener;
 
 /// A protocol whose sessions front ends keep across a failover: its resource type, and the streams that bring clients.
@@ -94,6 +95,8 @@ public abstract class SessionType implements Feature, ResourceType<ServiceContex
                 return guard.logIn(attempt.credentials().from(attempt.remote())) instanceof Directory.LogIn.Accepted
                         ? answer
                         : new Refused();
+            } catch (AppPasswordRequiredException _) {
+                return new Refused(true);
             } catch (IOException _) {
                 return MailboxLogin.NO_DIRECTORY;
             }

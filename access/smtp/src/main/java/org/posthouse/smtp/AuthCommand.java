@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.util.Optional;
 import org.posthouse.delivery.Answer;
 import org.posthouse.login.AccessLog.Result;
+import org.posthouse.login.AppPasswordRequiredException;
 import org.posthouse.login.Sasl.Credentials;
 import org.posthouse.login.Sasl.SaslException;
 import org.posthouse.login.SaslExchange;
@@ -142,6 +143,10 @@ final class AuthCommand {
             case Reception.Login.Unavailable() -> {
                 gate.log(Result.UNAVAILABLE, credentials.user());
                 yield UNAVAILABLE;
+            }
+            case Reception.Login.NeedsAppPassword() -> {
+                gate.log(Result.APP_PASSWORD_REQUIRED, credentials.user());
+                yield new Answer(535, "5.7.8", AppPasswordRequiredException.TEXT);
             }
             case Reception.Login.Refused() -> {
                 gate.log(Result.FAILED, credentials.user());

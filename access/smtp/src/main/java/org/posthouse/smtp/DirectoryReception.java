@@ -11,6 +11,7 @@ import org.posthouse.delivery.AddressBook;
 import org.posthouse.delivery.Answer;
 import org.posthouse.delivery.RecipientPlace;
 import org.posthouse.directory.Delegates;
+import org.posthouse.login.AppPasswordRequiredException;
 import org.posthouse.login.Sasl.Credentials;
 import org.posthouse.login.ScramSalt;
 import org.posthouse.session.Login;
@@ -186,6 +187,8 @@ abstract sealed class DirectoryReception implements Reception permits StoreRecep
                             known.get().user(),
                             known.get().signature(),
                             known.get().generation());
+        } catch (AppPasswordRequiredException _) {
+            return new Login.NeedsAppPassword();
         } catch (IOException e) {
             LOG.warn("cannot verify the login of {}: {}", credentials.user(), e.toString());
             return new Login.Unavailable();

@@ -112,6 +112,9 @@ public interface Reception {
         /// Wrong, unknown or disabled.
         record Refused() implements Login {}
 
+        /// The right password of a user who needs a second factor.
+        record NeedsAppPassword() implements Login {}
+
         /// Nobody can say now.
         record Unavailable() implements Login {}
     }

@@ -24,7 +24,7 @@ public record AccountApi(WebAccess access, OwnOperations operations) implements 
 
     @Override
     public void routing(HttpRules rules) {
-        new SignInApi(access.webmail()).register(rules);
+        new SignInApi(access, access.webmail()).register(rules);
         rules.get(PageCall.PREFIX + "sessions", PageCall.get(own(this::sessions)))
                 .post(PageCall.PREFIX + "sessions/end", PageCall.post(own(this::endSession)))
                 .get(PageCall.PREFIX + "forward", PageCall.get(own((call, account, _) -> call.send(forward(account)))))

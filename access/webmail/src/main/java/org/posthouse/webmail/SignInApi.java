@@ -8,15 +8,19 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.posthouse.directory.FactorRule;
 import org.posthouse.http.HttpServer;
 import org.posthouse.http.OpenIdFlow;
+import org.posthouse.http.PasskeySignIn;
 import org.posthouse.http.Problem;
 import org.posthouse.http.SignIn;
+import org.posthouse.http.WebAccess;
+import org.posthouse.http.WebUrl;
 import org.posthouse.http.WebmailSignIn;
 import org.posthouse.http.WebmailSignIn.Browser;
 
 /// Signing in to webmail and out of it.
-record SignInApi(WebmailSignIn signIn) {
+record SignInApi(WebAccess access, WebmailSignIn signIn) {
     private static final String HOME = "/mail/";
     private static final String CALLBACK = PageCall.PREFIX + "openid/callback";
     private static final String OPENID_COOKIE = "__Host-mail-openid";
@@ -27,6 +31,8 @@ record SignInApi(WebmailSignIn signIn) {
         rules.get(PageCall.PREFIX + "me", PageCall.get(this::me))
                 .post(PageCall.PREFIX + "sign-in", PageCall.post(this::password))
                 .post(PageCall.PREFIX + "sign-in/code", PageCall.post(this::code))
+                .post(PageCall.PREFIX + "sign-in/passkey/options", PageCall.post(this::passkeyOptions))
+                .post(PageCall.PREFIX + "sign-in/passkey", PageCall.post(this::passkey))
                 .post(PageCall.PREFIX + "sign-out", PageCall.post(this::signOut))
                 .get(PageCall.PREFIX + "openid", navigation(this::toProvider))
                 .get(CALLBACK, navigation(this::fromProvider));
@@ -38,6 +44,8 @@ record SignInApi(WebmailSignIn signIn) {
                 .objectNode()
                 .put("signedIn", found.isPresent())
                 .put("openId", signIn.offersOpenId(HttpServer.host(call.request())));
+        WebUrl.nearest(access.image(), HttpServer.origin(call.request()))
+                .ifPresent(url -> json.put("webUrl", url.origin()));
         found.ifPresent(reader -> json.put("address", reader.user().address())
                 .put("expires", PageCall.time(reader.session().expires()))
                 .put("byOpenId", reader.session().byOpenId()));
@@ -48,7 +56,28 @@ record SignInApi(WebmailSignIn signIn) {
         Browser browser = browser(call, call.flag("remember"));
         SignIn.Begun begun = signIn.withPassword(call.text("address").strip(), call.text("password"), browser);
         setCookie(call, begun.secret(), browser);
-        call.send(PageCall.JSON.objectNode().put("needsCode", begun.needsCode()));
+        ObjectNode json = PageCall.JSON.objectNode().put("needsCode", begun.needsCode());
+        if (!begun.needsCode()) {
+            signIn.find(begun.secret())
+                    .flatMap(reader -> FactorRule.unmet(access.image().registry(), reader.user()))
+                    .ifPresent(rule -> json.put("factorDue", PageCall.time(rule.from())));
+        } else if (access.passkeys().awaited(begun.secret())) {
+            json.put("hasPasskey", true);
+        }
+        call.send(json);
+    }
+
+    private void passkeyOptions(PageCall call) throws IOException {
+        call.send(
+                access.passkeys().options(HttpServer.origin(call.request()), call.flag("second") ? call.secret() : ""));
+    }
+
+    private void passkey(PageCall call) throws IOException {
+        Browser browser = browser(call, call.flag("remember"));
+        var response =
+                new PasskeySignIn.Response(HttpServer.origin(call.request()), call.secret(), call.text("answer"));
+        setCookie(call, signIn.withPasskey(response, browser), browser);
+        call.done();
     }
 
     private void code(PageCall call) throws IOException {

@@ -5,6 +5,7 @@ import static org.posthouse.jmap.web.WebClient.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -20,6 +21,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,9 +37,11 @@ import org.posthouse.http.HttpServer;
 import org.posthouse.http.OpenIdClient;
 import org.posthouse.http.OwnOperations;
 import org.posthouse.http.Sealing;
+import org.posthouse.http.ThunderbirdAddOn;
 import org.posthouse.http.Totp;
 import org.posthouse.jmap.web.FixtureCluster;
 import org.posthouse.testkit.Wait;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.Listener;
 
 /// JSON is written with `'` for `"`.
@@ -286,6 +291,30 @@ class AccountApiTest {
             assertThat(ann.get(200, "me").path("openId").asBoolean())
                     .as("the secret is not for it")
                     .isFalse();
+        }
+    }
+
+    @Test
+    void thunderbirdsAddOnNamesTheProvidersEndpoints() throws IOException, GeneralSecurityException {
+        try (MockProvider provider = new MockProvider(folder)) {
+            OidcProvider settings = provider.settings();
+            cluster.run(new ProviderCommand.SetOidc(Optional.of(settings)));
+            assertThat(ThunderbirdAddOn.of(cluster.image(), cluster.user(ANN))).isEmpty();
+            cluster.run(new ThunderbirdAddOn(settings, "desktop", "openid email").set(""));
+            byte[] file = ThunderbirdAddOn.of(cluster.image(), cluster.user(ANN))
+                    .orElseThrow()
+                    .file(cluster.access, "mail.example.org");
+            try (var zip = new ZipInputStream(new ByteArrayInputStream(file))) {
+                assertThat(zip.getNextEntry().getName()).isEqualTo("manifest.json");
+                JsonNode named = JsonMappers.DATA.readTree(zip).path("oauth_provider");
+                assertThat(Stream.of("/clientId", "/hostnames/0", "/authorizationEndpoint", "/tokenEndpoint")
+                                .map(field -> named.at(field).asText()))
+                        .containsExactly(
+                                "desktop",
+                                "mail.example.org",
+                                settings.issuer() + "/authorize?tenant=1",
+                                settings.issuer() + "/token");
+            }
         }
     }
 

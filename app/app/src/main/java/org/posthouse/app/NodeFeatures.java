@@ -41,6 +41,7 @@ import org.posthouse.feature.Feature;
 import org.posthouse.feature.Features;
 import org.posthouse.feature.ServiceContext;
 import org.posthouse.feature.secrets.Secrets;
+import org.posthouse.http.LinkMail;
 import org.posthouse.http.WebAccess;
 import org.posthouse.imap.ImapSettings;
 import org.posthouse.imap.ImapType;
@@ -216,6 +217,7 @@ final class NodeFeatures {
                 .access();
         WebAccess browsers = signIns.web();
         browsers.onSignIn(usage::signedIn);
+        features.add(new LinkMail(node, transport::serves));
         MailDns dns = NodeHttp.dns(node, setup.trial());
         var sending = new WebSending(node, smtp, ways::owner);
         web = features.add(new WebType(

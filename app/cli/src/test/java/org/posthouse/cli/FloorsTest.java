@@ -133,6 +133,7 @@ public class FloorsTest {
             Map.entry("com.exceptionfactory", List.of("backup")),
             Map.entry("org.apache.commons", List.of("backup", "directory", "scan", "migration")),
             Map.entry("io.helidon", List.of("http", "dav", "jmap", "webmail", "admin", "console")),
+            Map.entry("com.webauthn4j", List.of("http")),
             Map.entry("org.owasp", List.of("webmail")),
             Map.entry("org.jsoup", List.of("webmail")),
             Map.entry("net.fortuna", List.of("calendars")),

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -113,6 +114,10 @@ abstract class TenantFixture {
                 .map(words -> run(words).done().strip())
                 .toList()
                 .getLast();
+    }
+
+    InetSocketAddress atFrontEnd(int port) {
+        return new InetSocketAddress(InetAddress.getLoopbackAddress(), base + port);
     }
 
     InetSocketAddress atNode(int port) {

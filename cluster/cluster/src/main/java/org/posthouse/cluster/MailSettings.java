@@ -280,6 +280,14 @@ public final class MailSettings {
             "",
             SettingType.of("a host name in ASCII", name -> SettingType.domain(name.toLowerCase(Locale.ROOT))),
             "The server that mail programs are told to use; if not set, the name that front ends greet with.");
+    public static final Setting<List<String>> WEB_URL = add(
+            25,
+            "web-url",
+            "",
+            list("URLs like https://mail.example.org", url -> Optional.of(url.replaceFirst("(:443)?/?$", ""))
+                    .filter(origin ->
+                            origin.matches("https://([a-z0-9-]{1,63}\\.){0,10}[a-z][a-z0-9-]{0,62}(:[1-9]\\d{0,4})?"))),
+            "Where people sign in, for passkeys and password links. A further URL in a tenant's domain is that tenant's.");
     public static final Setting<Integer> COPY_MEGABYTES_PER_SECOND = add(
             14,
             "copy-megabytes-per-second",

@@ -12,6 +12,7 @@ import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.directory.Directory;
+import org.posthouse.directory.FactorRule;
 import org.posthouse.feature.LocalNode;
 import org.posthouse.http.Administration;
 import org.posthouse.http.Problem;
@@ -73,6 +74,14 @@ public final class Access implements Administration {
         String remark = user.isEmpty() || grant.equals(Grant.NONE) ? "" : obstacle(image, user.get(), client);
         if (!remark.isEmpty()) {
             grant = Grant.NONE;
+        }
+        Optional<FactorRule> unmet = user.flatMap(known -> FactorRule.unmet(image.registry(), known));
+        if (unmet.filter(FactorRule::enforced).isPresent()) {
+            grant = Grant.NONE;
+            remark = "Your organisation requires a second factor. Set one up to go on.";
+        } else if (unmet.isPresent() && remark.isEmpty()) {
+            remark = "Your organisation requires a second factor from "
+                    + unmet.get().fromText() + ". Set one up under Your account.";
         }
         if (!user.map(known -> Roles.confirmed(image, known)).orElse(Grant.ALL).equals(Grant.NONE)
                 && !Unconfirmed.list(image, now()).isEmpty()) {
@@ -156,9 +165,12 @@ public final class Access implements Administration {
         }
     }
 
-    /// Removes expired sessions and unconfirmed changes from the registry. Nothing depends on when it runs.
+    /// Removes expired sessions and unconfirmed changes from the registry, and applies deadlines.
     public void sweep(boolean coordinator) throws IOException {
         web.sessions().sweep(coordinator);
+        if (coordinator) {
+            web.applyDeadlines();
+        }
         ClusterImage image = node.image();
         for (Unconfirmed change : Unconfirmed.TABLE.all(image).toList()) {
             if (coordinator && !change.counts(now())) {

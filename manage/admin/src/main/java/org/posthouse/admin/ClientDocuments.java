@@ -14,7 +14,7 @@ import org.posthouse.http.Problem;
 record ClientDocuments(ClientSettings settings, String address) {
     private static final String PROLOG = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
 
-    /// OAuth2 is not offered: Thunderbird cannot use it with a provider that it does not know.
+    /// OAuth2 is not offered: Thunderbird knows the provider only if the user has installed the add-on.
     String autoconfig() {
         String domain = xml(Addresses.asciiDomain(address));
         String servers = settings.servers().stream().map(this::autoconfigServer).collect(Collectors.joining());

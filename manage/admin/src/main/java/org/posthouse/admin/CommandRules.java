@@ -38,6 +38,7 @@ import org.posthouse.cluster.directory.UserRecords;
 import org.posthouse.compliance.RetentionRule;
 import org.posthouse.compliance.UserSet;
 import org.posthouse.delivery.senders.SenderTable;
+import org.posthouse.directory.FactorRule;
 import org.posthouse.feature.RegistryTable;
 import org.posthouse.http.DeniedException;
 
@@ -202,6 +203,20 @@ public record CommandRules(Caller caller, ClusterImage image) {
         if (List.of(LegalHolds.TABLE, LegalHolds.ENDS).contains(write.table())) {
             return UserSet.stored(image, write.key())
                     .map(user -> new Needs(Permission.MANAGE_HOLDS, List.of(), List.of(user.address()), false))
+                    .orElse(Needs.CLUSTER);
+        }
+        if (write.table().equals(FactorRule.TABLE.name())) {
+            List<String> bound = UserSet.of(write.key())
+                    .users(image, false)
+                    .map(DirectoryImage.User::address)
+                    .toList();
+            return new Needs(Permission.MANAGE_PEOPLE, bound, List.of("@" + write.key()), false);
+        }
+        if (List.of(UserRecords.PASSKEYS, UserRecords.SECOND_ADDRESSES, UserRecords.PASSWORD_LINKS)
+                .contains(write.table())) {
+            boolean link = write.table().equals(UserRecords.PASSWORD_LINKS);
+            return RegistryTable.owner(image, write.key())
+                    .map(user -> link ? Needs.password(user.address()) : Needs.people(user.address()))
                     .orElse(Needs.CLUSTER);
         }
         if (write.table().equals(SenderTable.NAME)) {

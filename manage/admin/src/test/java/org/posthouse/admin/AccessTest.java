@@ -32,6 +32,7 @@ import org.posthouse.directory.Directory;
 import org.posthouse.http.Account;
 import org.posthouse.http.Totp;
 import org.posthouse.http.WebSession;
+import org.posthouse.login.AppPasswordRequiredException;
 import org.posthouse.login.Secret;
 import org.posthouse.testkit.Wait;
 import org.posthouse.wire.budget.Budget;
@@ -82,7 +83,11 @@ class AccessTest {
     }
 
     private boolean opensMail(String password) throws IOException {
-        return cluster.mail.logIn(ANN, new Secret.Password(password)) instanceof Directory.LogIn.Accepted;
+        try {
+            return cluster.mail.logIn(ANN, new Secret.Password(password)) instanceof Directory.LogIn.Accepted;
+        } catch (AppPasswordRequiredException _) {
+            return false;
+        }
     }
 
     @Test

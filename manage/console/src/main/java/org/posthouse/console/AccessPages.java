@@ -36,7 +36,8 @@ public record AccessPages(ClusterView cluster, Operations operations, Access acc
     @Override
     public void routing(HttpRules rules) {
         PageRoutes routes = new PageRoutes(rules, cluster, operations, new SessionCookie(access)::caller);
-        new SignInPages(access.web().signIn(), access.web().webmail()).register(routes);
+        new SignInPages(access.web()).register(routes);
+        new PasswordLinkPages(access.web().resets()).register(routes);
         new AccountPages(routes, access).register();
         routes.get(ROLES, Permission.VIEW_AUDIT, this::roles);
         routes.post(ROLES + "/grant", change(ROLES, AccessPages::grant));

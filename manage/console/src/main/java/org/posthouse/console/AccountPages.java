@@ -15,6 +15,7 @@ import org.posthouse.http.Account;
 import org.posthouse.http.HttpServer;
 import org.posthouse.http.Problem;
 import org.posthouse.http.SecondFactors;
+import org.posthouse.http.ThunderbirdAddOn;
 import org.posthouse.http.Totp;
 import org.posthouse.http.WebSession;
 
@@ -42,7 +43,11 @@ record AccountPages(PageRoutes routes, Access access) {
         routes.post(HOME + "/second-factor", own(AccountPages::enrol));
         routes.post(HOME + "/second-factor/remove", own((visit, account) -> {
             account.removeSecondFactor(visit.secret("password"), visit.field("code"));
-            visit.redirect(HOME, "Your second factor is off.");
+            visit.redirect(
+                    HOME,
+                    SecondFactors.has(access.web().image(), account.user())
+                            ? "Your authenticator app is off."
+                            : "Your second factor is off.");
         }));
         routes.post(
                 HOME + "/app-passwords",
@@ -60,11 +65,54 @@ record AccountPages(PageRoutes routes, Access access) {
             account.endSession(visit.field("id"));
             visit.redirect(HOME, "The session has ended.");
         }));
+        registerPasskeys();
+        registerRecovery();
         registerMail();
+    }
+
+    private void registerPasskeys() {
+        routes.post(
+                HOME + "/passkeys/options",
+                own((visit, account) -> visit.send(
+                        "application/json",
+                        account.passkeys()
+                                .options(visit.origin(), visit.secret("password"), visit.field("name"))
+                                .toString())));
+        routes.post(HOME + "/passkeys", own((visit, account) -> account.passkeys()
+                .add(visit.origin(), visit.field("name"), visit.field("answer"))
+                .ifPresentOrElse(
+                        first -> enrolled(visit, first), () -> visit.redirect(HOME, "The passkey is added."))));
+        routes.post(HOME + "/passkeys/revoke", own((visit, account) -> {
+            SessionCookie.set(visit, account.passkeys().revoke(visit.secret("password"), visit.field("name")));
+            visit.redirect(HOME, "The passkey is revoked.");
+        }));
+    }
+
+    private void registerRecovery() {
+        routes.post(
+                HOME + "/recovery-codes",
+                own((visit, account) -> AccessPages.showOnce(
+                        visit,
+                        "Your recovery codes",
+                        "Each works once as your second factor. The old ones no longer do.",
+                        account.newRecoveryCodes(visit.secret("password")),
+                        HOME)));
+        routes.post(
+                HOME + "/second-address",
+                own((visit, account) -> visit.redirect(
+                        HOME,
+                        account.setSecondAddress(visit.secret("password"), visit.field("address"))
+                                ? "Your second address is confirmed."
+                                : "Open the link that we have sent to that address.")));
+        routes.post(HOME + "/second-address/remove", own((visit, account) -> {
+            account.removeSecondAddress();
+            visit.redirect(HOME, "Your second address is removed.");
+        }));
     }
 
     private void registerMail() {
         routes.get("/my/programs", own(this::programs));
+        routes.get("/my/programs/thunderbird.xpi", own(this::addOn));
         routes.get(
                 "/my/deleted",
                 own((visit, account) -> visit.show(
@@ -134,15 +182,24 @@ record AccountPages(PageRoutes routes, Access access) {
         visit.show(
                 "account",
                 Map.of(
-                        "ldap", user.ldap().isPresent(),
-                        "factor", SecondFactors.has(image, user),
-                        "recoveryCodes", SecondFactors.recoveryCodes(image, user),
-                        "appPasswords", AppPassword.of(image.registry(), user),
-                        "sessions", WebSession.of(image, user, access.now()),
+                        "image",
+                        image,
+                        "user",
+                        user,
+                        "whyNoPasskeys",
+                        SignInPages.whyNoPasskeys(image, visit),
+                        "ldap",
+                        user.ldap().isPresent(),
+                        "factor",
+                        SecondFactors.has(image, user),
+                        "recoveryCodes",
+                        SecondFactors.recoveryCodes(image, user),
+                        "appPasswords",
+                        AppPassword.of(image.registry(), user),
+                        "sessions",
+                        WebSession.of(image, user, access.now()),
                         "current",
-                                SessionCookie.found(visit.request())
-                                        .orElseThrow()
-                                        .session()));
+                        SessionCookie.found(visit.request()).orElseThrow().session()));
     }
 
     private void programs(Visit visit, Account account) throws IOException {
@@ -155,26 +212,47 @@ record AccountPages(PageRoutes routes, Access access) {
                         address,
                         "factor",
                         SecondFactors.has(image, account.user()),
+                        "addOn",
+                        ThunderbirdAddOn.of(image, account.user()).isPresent(),
                         "settings",
                         ClientSettings.of(image, routes.cluster().status(), address)));
     }
 
-    private static void password(Visit visit, Account account) throws IOException {
+    private void addOn(Visit visit, Account account) throws IOException {
+        ClusterImage image = routes.cluster().image();
+        ThunderbirdAddOn addOn =
+                ThunderbirdAddOn.of(image, account.user()).orElseThrow(() -> new Problem(404, "no add-on is offered"));
+        String host = ClientSettings.of(
+                        image, routes.cluster().status(), account.user().address())
+                .host();
+        visit.download("single-sign-on.xpi", addOn.file(access.web(), host));
+    }
+
+    static String newPassword(Visit visit) {
         if (!visit.secret("new").equals(visit.secret("again"))) {
             throw new Problem(400, "the two new passwords differ");
         }
-        SessionCookie.set(visit, account.changePassword(visit.secret("password"), visit.secret("new")));
+        return visit.secret("new");
+    }
+
+    private static void password(Visit visit, Account account) throws IOException {
+        SessionCookie.set(visit, account.changePassword(visit.secret("password"), newPassword(visit)));
         visit.redirect(HOME, "Your password is changed.");
     }
 
     private static void enrol(Visit visit, Account account) throws IOException {
-        Account.Enrolled enrolled =
-                account.addSecondFactor(visit.secret("password"), new Totp(visit.field("key")), visit.field("code"));
+        enrolled(
+                visit,
+                account.addSecondFactor(visit.secret("password"), new Totp(visit.field("key")), visit.field("code")));
+    }
+
+    private static void enrolled(Visit visit, Account.Enrolled enrolled) {
+        SessionCookie.dropRemark(visit.request());
         SessionCookie.set(visit, enrolled.session());
         AccessPages.showOnce(
                 visit,
                 "Your recovery codes",
-                "Your second factor is on. If you lose your phone, each of these codes signs you in once.",
+                "Your second factor is on. If you lose your device, each of these codes signs you in once.",
                 enrolled.recoveryCodes(),
                 HOME);
     }

@@ -36,6 +36,7 @@ public record Console(
         new ImportPages(operations).register(routes);
         new AddressPages(cluster).register(routes);
         new DnsPages(cluster).register(routes);
+        new CredentialPages(cluster).register(routes);
         MailPages.register(routes);
         TracePage.register(routes);
         new RulePages(cluster).register(routes);

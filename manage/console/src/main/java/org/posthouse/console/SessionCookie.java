@@ -4,9 +4,11 @@ import io.helidon.http.HeaderNames;
 import io.helidon.http.Method;
 import io.helidon.webserver.http.ServerRequest;
 import java.util.Optional;
+import java.util.Set;
 import org.posthouse.admin.Access;
 import org.posthouse.admin.Caller;
 import org.posthouse.admin.SignedIn;
+import org.posthouse.directory.FactorRule;
 import org.posthouse.http.HttpServer;
 import org.posthouse.http.Problem;
 
@@ -14,6 +16,17 @@ import org.posthouse.http.Problem;
 public record SessionCookie(Access access) {
     /// The prefix keeps neighbouring hosts from setting it.
     private static final String NAME = "__Host-session";
+
+    /// All that is open to a user who has to set up a second factor first.
+    private static final Set<String> ENROLMENT = Set.of(
+            "/",
+            "/account",
+            "/account/password",
+            "/account/second-factor",
+            "/account/passkeys",
+            "/account/passkeys/options",
+            "/account/app-passwords/revoke",
+            "/account/sessions/end");
 
     /// Who is signed in. Every page asks this first, so it also refuses what another site had the browser send.
     public Optional<Caller> caller(ServerRequest request) {
@@ -30,6 +43,12 @@ public record SessionCookie(Access access) {
         if (!reads && signedIn.filter(SignedIn::lookOnly).isPresent()) {
             throw new Problem(503, signedIn.get().remark());
         }
+        if (!ENROLMENT.contains(request.path().path())
+                && signedIn.flatMap(SignedIn::user)
+                        .filter(user -> FactorRule.overdue(access.web().image().registry(), user))
+                        .isPresent()) {
+            throw new Problem(403, "set up a second factor first");
+        }
         signedIn.ifPresent(request.context()::register);
         return signedIn.map(SignedIn::caller);
     }
@@ -37,6 +56,12 @@ public record SessionCookie(Access access) {
     /// What [#caller] found.
     static Optional<SignedIn> found(ServerRequest request) {
         return request.context().get(SignedIn.class);
+    }
+
+    /// For a page that has just done what the remark asks for.
+    static void dropRemark(ServerRequest request) {
+        found(request).ifPresent(was -> request.context()
+                .register(new SignedIn(was.caller(), was.user(), was.session(), was.lookOnly(), "")));
     }
 
     static String secret(ServerRequest request) {

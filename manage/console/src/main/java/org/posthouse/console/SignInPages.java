@@ -3,16 +3,26 @@ package org.posthouse.console;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import org.posthouse.cluster.ClusterImage;
 import org.posthouse.http.HttpServer;
+import org.posthouse.http.PasskeySignIn;
 import org.posthouse.http.SignIn;
+import org.posthouse.http.WebAccess;
+import org.posthouse.http.WebUrl;
 import org.posthouse.http.WebmailSignIn;
 
 /// Signing in and out. With the field `mail`, which a visitor of `/` brings, a user without a role goes on to webmail.
-record SignInPages(SignIn signIn, WebmailSignIn webmail) {
+record SignInPages(WebAccess web, SignIn signIn, WebmailSignIn webmail) {
+    SignInPages(WebAccess web) {
+        this(web, web.signIn(), web.webmail());
+    }
+
     void register(PageRoutes routes) {
         routes.get("/sign-in", this::form);
         routes.post("/sign-in", this::password);
-        routes.get("/sign-in/code", visit -> visit.show("signInCode", Map.of("mail", forMail(visit))));
+        routes.get("/sign-in/code", this::secondForm);
+        routes.post("/sign-in/passkey/options", this::passkeyOptions);
+        routes.post("/sign-in/passkey", this::passkey);
         routes.post("/sign-in/code", this::code);
         // Only the button uses a link up: terminals and chat programs fetch links for previews.
         routes.get("/sign-in/link", visit -> visit.show("signInLink", Map.of("key", visit.field("key"))));
@@ -37,7 +47,15 @@ record SignInPages(SignIn signIn, WebmailSignIn webmail) {
         if (forMail(visit) && webmail.onlyReadsMail(mailSession)) {
             visit.redirect("/mail/");
         } else {
-            visit.show("signIn", Map.of("mail", forMail(visit)));
+            visit.show(
+                    "signIn",
+                    Map.of(
+                            "mail",
+                            forMail(visit),
+                            "hasWebUrl",
+                            WebUrl.nearest(web.image(), visit.origin()).isPresent(),
+                            "whyNoPasskeys",
+                            whyNoPasskeys(web.image(), visit)));
         }
     }
 
@@ -60,6 +78,32 @@ record SignInPages(SignIn signIn, WebmailSignIn webmail) {
             return;
         }
         enter(visit, session.get());
+    }
+
+    private void secondForm(Visit visit) {
+        boolean passkey = web.passkeys().awaited(SessionCookie.secret(visit.request()));
+        visit.show(
+                "signInCode",
+                Map.of("mail", forMail(visit), "passkey", passkey, "whyNoPasskeys", whyNoPasskeys(web.image(), visit)));
+    }
+
+    /// Returns a sentence, or `""` if this page can offer passkeys.
+    static String whyNoPasskeys(ClusterImage image, Visit visit) {
+        String reason = WebUrl.whyNoPasskeys(image, visit.origin());
+        return reason.isEmpty() ? "" : Text.sentence(reason);
+    }
+
+    private void passkeyOptions(Visit visit) throws IOException {
+        String begun = visit.field("second").isEmpty() ? "" : SessionCookie.secret(visit.request());
+        visit.send(
+                "application/json",
+                web.passkeys().options(visit.origin(), begun).toString());
+    }
+
+    private void passkey(Visit visit) throws IOException {
+        var response = new PasskeySignIn.Response(
+                visit.origin(), SessionCookie.secret(visit.request()), visit.field("answer"));
+        enter(visit, signIn.withPasskey(response, HttpServer.client(visit.request())));
     }
 
     private void enter(Visit visit, String secret) throws IOException {

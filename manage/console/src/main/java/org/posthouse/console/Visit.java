@@ -75,6 +75,11 @@ final class Visit {
         return request;
     }
 
+    /// This site as the browser names it.
+    String origin() {
+        return HttpServer.origin(request);
+    }
+
     ServerResponse response() {
         return response;
     }

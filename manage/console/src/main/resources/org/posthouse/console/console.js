@@ -35,6 +35,7 @@ addEventListener('htmx:responseError', ({ detail: { elt, xhr } }) => {
 for (const failure of ['htmx:sendError', 'htmx:timeout']) {
   addEventListener(failure, ({ detail }) => showError(detail.elt, 'The cluster did not answer. Check whether it was done before you try again.'));
 }
+addEventListener('failed', ({ target, detail }) => showError(target, detail));
 addEventListener('htmx:afterSwap', () => labelCells(document));
 
 // Operations take a file as Base64 in an ordinary field. Choosing one sends its form, for the preview.

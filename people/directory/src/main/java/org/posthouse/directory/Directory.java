@@ -14,8 +14,8 @@ import org.posthouse.cluster.Registry;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
-import org.posthouse.cluster.directory.UserRecords;
 import org.posthouse.feature.RegistryTable;
+import org.posthouse.login.AppPasswordRequiredException;
 import org.posthouse.login.SaslPrep;
 import org.posthouse.login.ScramSalt;
 import org.posthouse.login.Secret;
@@ -355,12 +355,11 @@ public final class Directory {
             LoginNotes.add("it is an app password");
             return byApp.get();
         }
-        if (registry.get().get(UserRecords.SECOND_FACTORS, user.storedAs()).isPresent()) {
-            LoginNotes.add("the user has a second factor, so mail programs need an app password instead");
-            waste(secret);
-            return new LogIn.Refused();
+        LogIn outcome = accept(user, secret);
+        if (outcome instanceof LogIn.Accepted && FactorRule.needsAppPassword(registry.get(), user)) {
+            throw new AppPasswordRequiredException();
         }
-        return accept(user, secret);
+        return outcome;
     }
 
     private LogIn accept(User user, Secret secret) throws IOException {

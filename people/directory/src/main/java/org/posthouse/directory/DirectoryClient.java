@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.posthouse.cluster.directory.SendRight;
 import org.posthouse.link.Link;
+import org.posthouse.login.AppPasswordRequiredException;
 import org.posthouse.login.Sasl.Credentials;
 import org.posthouse.login.ScramSalt;
 
@@ -106,6 +107,9 @@ public final class DirectoryClient {
     public static Optional<Verified> verify(Link node, Credentials credentials, Duration deadline) throws IOException {
         String[] words =
                 DirectoryService.VERIFY.within(deadline).ask(node, credentials).split(" ", 5);
+        if (words[0].equals(DirectoryService.APP_PASSWORD_REQUIRED)) {
+            throw new AppPasswordRequiredException();
+        }
         long generation = words.length == 5 ? Long.parseLong(words[4]) : NO_GENERATION;
         return words[0].equals("accepted")
                 ? Optional.of(new Verified(words[1], words[2], words[3], generation))

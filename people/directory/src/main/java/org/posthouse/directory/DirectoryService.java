@@ -15,6 +15,7 @@ import org.posthouse.link.call.Codec;
 import org.posthouse.link.call.LinkCall;
 import org.posthouse.link.call.Offer;
 import org.posthouse.link.call.RequestCodec;
+import org.posthouse.login.AppPasswordRequiredException;
 import org.posthouse.login.LoginSuccess;
 import org.posthouse.login.Sasl.Credentials;
 import org.posthouse.login.ScramSalt;
@@ -24,6 +25,8 @@ import org.posthouse.login.Secret;
 /// now reaches the caller as a [org.posthouse.link.RemoteException].
 public record DirectoryService(Directory directory, LoginGuard guard) implements Feature {
     static final String GRANTED = "granted";
+    /// A front end of an earlier release takes it for a wrong password.
+    static final String APP_PASSWORD_REQUIRED = "app-password-required";
 
     private static final String CLIENT = "client";
     private static final String DELEGATE = "delegate";
@@ -89,12 +92,20 @@ public record DirectoryService(Directory directory, LoginGuard guard) implements
                         : located(directory.resolve(asked.address()))),
                 // A front end that names no client is of an earlier release, and cannot read the generation.
                 VERIFY.answeredBy((caller, credentials) ->
-                        verified(guard.logIn(credentials), caller.fields().containsKey(CLIENT))),
+                        verify(credentials, caller.fields().containsKey(CLIENT))),
                 SALT.answeredBy((_, user) -> directory.salt(user)),
                 MAY_POST.answeredBy(
                         (_, post) -> directory.redirects().mayPost(post.list(), post.sender(), post.account())),
                 SIGNED_IN.answeredBy((_, login) -> directory.signedIn(login.user(), login.generation())),
                 LoginSuccess.NOTICE.takenBy((_, success) -> guard.learn(success)));
+    }
+
+    private String verify(Credentials credentials, boolean withGeneration) throws IOException {
+        try {
+            return verified(guard.logIn(credentials), withGeneration);
+        } catch (AppPasswordRequiredException _) {
+            return APP_PASSWORD_REQUIRED;
+        }
     }
 
     private static String located(Resolution resolution) {

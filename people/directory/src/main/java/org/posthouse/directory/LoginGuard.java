@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.directory.Directory.LogIn;
+import org.posthouse.login.AppPasswordRequiredException;
 import org.posthouse.login.LoginSuccess;
 import org.posthouse.login.LoginThrottle;
 import org.posthouse.login.Sasl.Credentials;
@@ -155,6 +156,8 @@ public final class LoginGuard {
         LogIn outcome;
         try {
             outcome = directory.logIn(credentials.user(), credentials.secret());
+        } catch (AppPasswordRequiredException e) {
+            throw e;
         } catch (IOException e) {
             // The right one may be recognised even now, so this tells a guesser something. A repeat tells nothing.
             UUID secret = UUID.nameUUIDFromBytes((salt + credentials.secret().text()).getBytes(StandardCharsets.UTF_8));

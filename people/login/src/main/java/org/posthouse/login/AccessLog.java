@@ -30,7 +30,9 @@ public final class AccessLog {
         /// Right, but the user has too many connections.
         LIMIT,
         /// Nobody could say.
-        UNAVAILABLE
+        UNAVAILABLE,
+        /// The right main password, where a second factor calls for an app password.
+        APP_PASSWORD_REQUIRED
     }
 
     /// Notes a log-in.

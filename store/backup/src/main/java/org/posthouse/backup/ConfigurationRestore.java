@@ -42,6 +42,7 @@ record ConfigurationRestore(BackupNode host, ClusterImage saved, ResultDraft rep
             "user.sessions",
             "user.webmail-sessions",
             "user.unconfirmed",
+            UserRecords.PASSWORD_LINKS,
             LegalHolds.ENDS,
             MailMoves.TABLE,
             MailMoves.PAUSES,
@@ -49,7 +50,8 @@ record ConfigurationRestore(BackupNode host, ClusterImage saved, ResultDraft rep
             CopyRepair.TABLE);
 
     /// Credentials that are revoked by removing them.
-    static final Set<String> REVOCABLE = Set.of(UserRecords.APP_PASSWORDS, "user.tokens");
+    static final Set<String> REVOCABLE =
+            Set.of(UserRecords.APP_PASSWORDS, "user.tokens", UserRecords.PASSKEYS, UserRecords.SECOND_ADDRESSES);
 
     void settings(String point) throws IOException {
         host.require(new RestoreCommand.RestoreSettings(new RestoreEvent.SettingsRestored(

@@ -108,7 +108,7 @@ public final class FaultsCommand implements Runnable {
     }
 
     /// Has clusters run the program's commands in this process.
-    static void commandsInside() {
+    public static void commandsInside() {
         RunningCluster.runInside((out, errors, arguments) ->
                 Main.commandLineFor(arguments[0]).setOut(out).setErr(errors).execute(arguments));
     }

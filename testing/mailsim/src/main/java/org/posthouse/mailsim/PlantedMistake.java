@@ -47,6 +47,9 @@ enum PlantedMistake {
             call -> ((Attributes) call[1]).has(Attributes.ACCOUNT) ? true : PROCEED),
     /// `DELETEACL` changes nothing.
     REVOKED_GRANT_STAYS("mailstore.Acl#with", call -> call[2].equals(Rights.NONE) ? call[0] : PROCEED),
+    /// A passkey's answer can be sent again.
+    PASSKEY_REPLAYED("http.PasskeyChallenges#fresh", _ -> true),
+
     /// Each replica applies entries by its own clock.
     APPLY_READS_CLOCK("mailstore.apply.Work#seconds", _ -> System.currentTimeMillis() / 1_000),
     /// A virtual server keeps trying to deliver to a user who has left it since RCPT.

@@ -2,6 +2,7 @@ package org.posthouse.cluster.change;
 
 import java.util.Map;
 import java.util.Optional;
+import org.posthouse.cluster.MailSettings;
 import org.posthouse.cluster.Programs;
 import org.posthouse.cluster.SharedStorage;
 import org.posthouse.cluster.flow.Scanning;
@@ -37,6 +38,9 @@ public final class RestrictedRole {
             case Command.AddNode _, Command.EvictNode _, AccessCommand.AdmitOutsider _, AccessCommand.EvictOutsider _ ->
                 trust("admit or evict machines and operators");
             case UpdateRegistry _ -> trust("change administrators, alerts, journals, sender lists, backups or imports");
+            case Command.SetClusterProperty c
+            when c.property().strip().equalsIgnoreCase(MailSettings.WEB_URL.name()) ->
+                trust("say where password links lead");
             case RecoverGroup _ -> trust("recover a virtual server");
             case ProviderCommand _ -> trust(PROVIDERS);
             case AcmeCommand.RequestCertificate _, AcmeCommand.StopAcme _ -> trust("say where certificates come from");

@@ -17,6 +17,10 @@ public final class UserRecords {
     /// Whoever has one uses app passwords for mail.
     public static final String SECOND_FACTORS = PREFIX + "second-factors";
 
+    public static final String PASSKEYS = PREFIX + "passkeys";
+    public static final String PASSWORD_LINKS = PREFIX + "password-links";
+    public static final String SECOND_ADDRESSES = PREFIX + "second-addresses";
+
     /// A new password revokes them: whoever stole the old one may have made some.
     public static final String APP_PASSWORDS = PREFIX + "app-passwords";
 

@@ -15,6 +15,7 @@ import org.posthouse.admin.Unconfirmed;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.AccessCommand;
 import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.directory.FactorRule;
 import org.posthouse.http.SecondFactors;
 import org.posthouse.http.WebSession;
 import org.posthouse.operations.Arg;
@@ -142,7 +143,7 @@ public final class WebAccessOperations {
             name = "access reset-second-factor",
             needs = MANAGE_PEOPLE,
             is = CHANGE,
-            help = "Remove a user's second factor and end the user's sessions.")
+            help = "Remove a user's second factors, passkeys too, and end the user's sessions.")
     public record ResetSecondFactor(@Arg("USER") String typed) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
@@ -150,7 +151,10 @@ public final class WebAccessOperations {
             User user = Accounts.user(image, typed);
             var _ = call.submit(SecondFactors.remove(image, user));
             var _ = call.submit(new AccessCommand.SignOut(user.address()));
-            return new Done(user.address() + " signs in with the password alone now");
+            return new Done(user.address()
+                    + (FactorRule.overdue(call.image().registry(), user)
+                            ? " has to set up a new second factor"
+                            : " signs in with the password alone now"));
         }
     }
 }

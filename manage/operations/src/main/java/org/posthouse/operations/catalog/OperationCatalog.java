@@ -12,7 +12,12 @@ import org.posthouse.operations.access.AuditOperations;
 import org.posthouse.operations.access.LdapOperations;
 import org.posthouse.operations.access.OidcOperations;
 import org.posthouse.operations.access.OperatorOperations;
+import org.posthouse.operations.access.PasskeyOperations;
+import org.posthouse.operations.access.PasswordLinkOperations;
 import org.posthouse.operations.access.RoleOperations;
+import org.posthouse.operations.access.SecondAddressOperations;
+import org.posthouse.operations.access.SecondFactorOperations;
+import org.posthouse.operations.access.ThunderbirdOperations;
 import org.posthouse.operations.access.TokenOperations;
 import org.posthouse.operations.access.WebAccessOperations;
 import org.posthouse.operations.cluster.AddressOperations;
@@ -148,6 +153,11 @@ public final class OperationCatalog {
             WebAccessOperations.class,
             LdapOperations.class,
             OidcOperations.class,
+            ThunderbirdOperations.class,
+            PasskeyOperations.class,
+            PasswordLinkOperations.class,
+            SecondAddressOperations.class,
+            SecondFactorOperations.class,
             RoleOperations.class,
             TokenOperations.class);
 

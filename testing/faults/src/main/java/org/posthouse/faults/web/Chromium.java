@@ -96,7 +96,9 @@ final class Chromium {
     /// Starts the browser, and ends it afterwards.
     static void run(Path chromium, Path node, String site, Use use) throws IOException {
         var arguments = List.of(
-                "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1", "--no-proxy-server", "--disable-gpu");
+                "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost",
+                "--no-proxy-server",
+                "--disable-gpu");
         var options =
                 new BrowserType.LaunchOptions().setExecutablePath(chromium).setArgs(arguments);
         run(playwright -> playwright.chromium().launch(options), node, site, use);

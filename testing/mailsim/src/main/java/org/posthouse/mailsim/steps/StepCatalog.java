@@ -28,12 +28,13 @@ public final class StepCatalog {
                     BackupSteps.ALL,
                     RecoverySteps.ALL,
                     FaultSteps.ALL,
-                    TenantSteps.ALL)
+                    TenantSteps.ALL,
+                    SignInSteps.ALL)
             .flatMap(List::stream)
             .toList();
 
     /// Features that only seeds from [#LATER_SEEDS] on have, so that the first seeds keep finding the planted mistakes.
-    private static final Set<String> LATER_FEATURES = Set.of(TenantSteps.FEATURE);
+    private static final Set<String> LATER_FEATURES = Set.of(TenantSteps.FEATURE, SignInSteps.FEATURE);
 
     private static final long LATER_SEEDS = 1000;
 

@@ -1,0 +1,78 @@
+package org.posthouse.http;
+
+import java.io.IOException;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.function.Predicate;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.directory.Addresses;
+import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.delivery.DeliveryIds;
+import org.posthouse.delivery.DeliveryPlan;
+import org.posthouse.delivery.RecipientPlace;
+import org.posthouse.directory.Directory;
+import org.posthouse.feature.Feature;
+import org.posthouse.feature.LocalNode;
+import org.posthouse.feature.OwnerCalls;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.Offer;
+import org.posthouse.mail.SystemMail;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.Attributes;
+import org.posthouse.mailstore.MailStore;
+
+/// Queues the mail of [PasswordResets] on the user's virtual server. It has the empty sender, so no bounce carries a
+/// link to somebody else.
+///
+/// @param hasTransport whether something on this node delivers from a virtual server's queue
+public record LinkMail(LocalNode node, Predicate<String> hasTransport) implements Feature {
+    public static final LinkCall<Letter, Boolean> SEND = LinkCall.json("link-mail", Letter.class, Boolean.class)
+            .sinceLevel(ClusterImage.ACCOUNT_SECURITY_LEVEL)
+            .toUser(Letter::user)
+            .mayRepeat();
+
+    public record Letter(String user, String to, String subject, String text) {}
+
+    static void send(LocalNode node, User user, String to, String subject, String text) throws IOException {
+        if (!node.calls().call(SEND, new Letter(user.address(), to, subject, text))) {
+            throw new Problem(409, "the link cannot be sent, because your mail server has no transport");
+        }
+    }
+
+    @Override
+    public List<Offer> calls() {
+        return List.of(OwnerCalls.answer(node, SEND, this::queue));
+    }
+
+    private boolean queue(OwnerCalls.Owned owned, Letter letter) throws IOException {
+        if (!hasTransport.test(owned.server())) {
+            return false;
+        }
+        RecipientPlace place = RecipientPlace.of(Directory.resolve(owned.image().directory(), letter.to));
+        List<String> names = place instanceof RecipientPlace.Outside ? List.of(letter.to) : place.everybody();
+        if (names.isEmpty()) {
+            return true; // As for another server: nobody learns which addresses exist.
+        }
+        String id = DeliveryIds.of(letter.text);
+        String domain = Addresses.asciiDomain(letter.user);
+        OffsetDateTime now = node.clock().stamps().instant().atOffset(ZoneOffset.UTC);
+        var mail = new SystemMail(
+                SystemMail.Kind.GENERATED,
+                "<postmaster@" + domain + ">",
+                letter.to,
+                letter.subject,
+                now,
+                id + "@" + domain);
+        List<Action.Onward> onward =
+                names.stream().map(name -> new Action.Onward(letter.to, name)).toList();
+        // Not scanned, or those who manage the quarantine might read it.
+        Attributes exempt = Attributes.NONE.with(Attributes.SCANNED, Attributes.EXEMPT);
+        var plan = new DeliveryPlan(id, "", List.of(), onward, exempt, new Action.Stamp(now.toEpochSecond(), 0));
+        try (MailStore.Upload upload = owned.store().upload()) {
+            upload.write(mail.withReturnPath().text(letter.text));
+            DeliveryPlan.commitOnce(owned.store(), plan.entry(upload.finish()));
+        }
+        return true;
+    }
+}
