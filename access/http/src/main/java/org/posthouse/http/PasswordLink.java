@@ -45,15 +45,14 @@ public record PasswordLink(
     /// Draws a link that replaces the user's last one of its kind.
     ///
     /// @throws IllegalArgumentException if there can be none
-    public static Issued issue(ClusterImage image, User user, boolean mailed, String client, long now, Duration lasts) {
+    public static Issued issue(WebUrl site, User user, boolean mailed, String client, long now, Duration lasts) {
         obstacle(user).ifPresent(reason -> {
             throw new IllegalArgumentException(reason);
         });
         String token = WebSession.draw(user.storedAs());
         var link = new PasswordLink(
                 mailed, now, client, now + lasts.toMillis(), user.generation(), RandomSecrets.hash(token));
-        return new Issued(
-                WebUrl.forLinks(image, user).origin() + PATH + "?key=" + token, TABLE.put(key(user, mailed), link));
+        return new Issued(site.origin() + PATH + "?key=" + token, TABLE.put(key(user, mailed), link));
     }
 
     /// Lists a user's links that still work.

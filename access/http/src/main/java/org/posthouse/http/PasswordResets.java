@@ -153,7 +153,8 @@ public final class PasswordResets {
             return;
         }
         try {
-            PasswordLink.Issued link = PasswordLink.issue(image, user, true, client.getHostAddress(), now, LINK_LASTS);
+            PasswordLink.Issued link = PasswordLink.issue(
+                    WebUrl.forLinks(image, user), user, true, client.getHostAddress(), now, LINK_LASTS);
             // The second write fails if the address has just been removed, or another request came first.
             submit(
                     user,

@@ -47,7 +47,8 @@ public record WebUrl(String origin) {
                 .orElseThrow(() -> new Problem(400, whyNoPasskeys(image, origin)));
     }
 
-    static WebUrl forLinks(ClusterImage image, User user) {
+    /// @throws IllegalArgumentException if there is none
+    public static WebUrl forLinks(ClusterImage image, User user) {
         return of(image, user)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "links need the setting web-url: 'posthouse settings set web-url https://mail.example.org'"));

@@ -287,7 +287,7 @@ public final class MailSettings {
             list("URLs like https://mail.example.org", url -> Optional.of(url.replaceFirst("(:443)?/?$", ""))
                     .filter(origin ->
                             origin.matches("https://([a-z0-9-]{1,63}\\.){0,10}[a-z][a-z0-9-]{0,62}(:[1-9]\\d{0,4})?"))),
-            "Where people sign in, for passkeys and password links. A further URL in a tenant's domain is that tenant's.");
+            "Where people sign in, for passkeys and password links. A URL in a tenant's domain is that tenant's.");
     public static final Setting<Integer> COPY_MEGABYTES_PER_SECOND = add(
             14,
             "copy-megabytes-per-second",

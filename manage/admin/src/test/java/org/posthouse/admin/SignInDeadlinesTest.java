@@ -27,6 +27,7 @@ import org.posthouse.directory.FactorRule;
 import org.posthouse.http.Account;
 import org.posthouse.http.PasswordLink;
 import org.posthouse.http.Totp;
+import org.posthouse.http.WebUrl;
 import org.posthouse.http.WebmailSignIn;
 import org.posthouse.login.AppPasswordRequiredException;
 import org.posthouse.login.Secret;
@@ -49,7 +50,7 @@ class SignInDeadlinesTest {
 
     private String link(String user) {
         var issued = PasswordLink.issue(
-                cluster.image(), cluster.user(user), false, "", cluster.millis(), Duration.ofDays(1));
+                new WebUrl(SITE), cluster.user(user), false, "", cluster.millis(), Duration.ofDays(1));
         cluster.run(UpdateRegistry.of("", issued.write()));
         return issued.url().split("=")[1];
     }

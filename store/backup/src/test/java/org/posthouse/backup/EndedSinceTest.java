@@ -59,7 +59,13 @@ class EndedSinceTest extends WithBackup {
     @Test
     void sessionsTokensAndAppPasswordsStayEnded() throws IOException {
         node.append(ANN, "INBOX", "hers");
-        List<String> tables = List.of("user.webmail-sessions", "user.tokens", UserRecords.APP_PASSWORDS);
+        List<String> tables = List.of(
+                "user.webmail-sessions",
+                "user.tokens",
+                UserRecords.APP_PASSWORDS,
+                UserRecords.PASSKEYS,
+                UserRecords.PASSWORD_LINKS,
+                UserRecords.SECOND_ADDRESSES);
         tables.forEach(table -> node.submit(UpdateRegistry.of("", UpdateRegistry.Write.put(table, ANN, "{}"))));
         backUp();
         tables.forEach(table -> node.submit(UpdateRegistry.of("", UpdateRegistry.Write.remove(table, ANN))));

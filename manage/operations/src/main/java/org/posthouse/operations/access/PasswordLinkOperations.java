@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.posthouse.admin.CommandRules;
 import org.posthouse.admin.GuardedCall;
@@ -18,6 +19,7 @@ import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.http.DeniedException;
 import org.posthouse.http.PasswordLink;
+import org.posthouse.http.WebUrl;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Done;
 import org.posthouse.operations.Invocation;
@@ -80,10 +82,11 @@ public final class PasswordLinkOperations {
                     .orElse("");
             long now = System.currentTimeMillis();
             Duration lasts = Duration.ofDays(days);
+            Function<User, WebUrl> sites = call.control().webUrls();
             List<Created> links = new ArrayList<>();
             List<Write> writes = new ArrayList<>();
             for (User user : allUnset ? unset(image) : List.of(Accounts.user(image, typed.get()))) {
-                PasswordLink.Issued issued = PasswordLink.issue(image, user, false, client, now, lasts);
+                PasswordLink.Issued issued = PasswordLink.issue(sites.apply(user), user, false, client, now, lasts);
                 links.add(new Created(user.address(), issued.url(), Reports.utc(now + lasts.toMillis())));
                 writes.add(issued.write());
             }

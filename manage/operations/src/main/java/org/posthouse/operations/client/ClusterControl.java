@@ -17,6 +17,7 @@ import java.util.SortedSet;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.posthouse.admin.Audit;
 import org.posthouse.admin.Authorization;
@@ -33,10 +34,12 @@ import org.posthouse.cluster.GroupState;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.directory.Delegates;
 import org.posthouse.feature.secrets.Keyring;
 import org.posthouse.feature.secrets.Secrets;
 import org.posthouse.http.ProblemType;
+import org.posthouse.http.WebUrl;
 import org.posthouse.jobs.Background;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkServices;
@@ -409,6 +412,12 @@ public final class ClusterControl implements AutoCloseable {
     /// see who has access to it.
     public SortedSet<String> usersBehind(DirectoryImage seen, List<String> grantees) {
         return Delegates.users(inside.map(node -> node.image().directory()).orElse(seen), grantees);
+    }
+
+    /// Returns where each user signs in. That may be in a domain of their tenant that the caller does not see.
+    public Function<User, WebUrl> webUrls() throws IOException {
+        ClusterImage whole = inside.isPresent() ? inside.get().currentImage() : image();
+        return user -> WebUrl.forLinks(whole, user);
     }
 
     /// The newest image.
