@@ -12,6 +12,7 @@
 !{var tabs = new ArrayList<>(List.of("/people/user" + query, "Account", "/people/user/access" + query, user.team() ? "Members" : "Delegates",
     "/people/user/rules" + query, "Rules", "/people/user/senders" + query, "Senders"));}
 !{if (frame.may(RESET_PASSWORD)) tabs.addAll(List.of("/people/user/ways" + query, "Ways in and out"));}
+!{if (!user.team()) tabs.addAll(2, List.of("/people/user/sign-in" + query, "Sign-in"));}
 !{if (frame.may(SEARCH_MAIL)) tabs.addAll(List.of("/people/user/folders" + query, "Folders"));}
 !{if (frame.offers(ActivityOperations.ListActivity.class)) tabs.addAll(List.of("/people/user/activity" + query, "Activity"));}
 @template.layout(frame = frame, title = Text.address(user.address()), lead = user.displayName(), actions = actions, body = @`

@@ -16,6 +16,7 @@ import org.posthouse.link.call.Codec;
 import org.posthouse.link.call.LinkCall;
 import org.posthouse.link.call.Offer;
 import org.posthouse.link.call.RequestCodec;
+import org.posthouse.login.AppPasswordRequiredException;
 import org.posthouse.login.LoginSuccess;
 import org.posthouse.login.Sasl.Credentials;
 import org.posthouse.login.ScramSalt;
@@ -25,6 +26,8 @@ import org.posthouse.login.Secret;
 /// now reaches the caller as a [org.posthouse.link.RemoteException].
 public record DirectoryService(Directory directory, LoginGuard guard) implements Feature {
     static final String GRANTED = "granted";
+    /// A front end of an earlier release takes it for a wrong password.
+    static final String APP_PASSWORD_REQUIRED = "app-password-required";
 
     private static final String CLIENT = "client";
     private static final String PROTOCOL = "protocol";
@@ -89,12 +92,20 @@ public record DirectoryService(Directory directory, LoginGuard guard) implements
                 LOCATE.answeredBy((_, asked) -> asked.delegate().isPresent()
                         ? delegated(directory.delegated(asked.delegate().get(), asked.address()))
                         : located(directory.resolve(asked.address()))),
-                VERIFY.answeredBy((caller, credentials) -> verified(guard.logIn(credentials), caller.fields())),
+                VERIFY.answeredBy((caller, credentials) -> verify(credentials, caller.fields())),
                 SALT.answeredBy((_, user) -> directory.salt(user)),
                 MAY_POST.answeredBy(
                         (_, post) -> directory.redirects().mayPost(post.list(), post.sender(), post.account())),
                 SIGNED_IN.answeredBy((_, login) -> directory.signedIn(login.user(), login.generation())),
                 LoginSuccess.NOTICE.takenBy((_, success) -> guard.learn(success)));
+    }
+
+    private String verify(Credentials credentials, Map<String, String> fields) throws IOException {
+        try {
+            return verified(guard.logIn(credentials), fields);
+        } catch (AppPasswordRequiredException _) {
+            return APP_PASSWORD_REQUIRED;
+        }
     }
 
     private static String located(Resolution resolution) {

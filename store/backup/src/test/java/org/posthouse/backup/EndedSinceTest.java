@@ -82,8 +82,13 @@ class EndedSinceTest extends WithBackup {
     @Test
     void sessionsTokensAndAppPasswordsStayEnded() throws IOException {
         node.append(ANN, "INBOX", "hers");
-        List<String> tables =
-                List.of("user.webmail-sessions", "user.tokens", UserRecords.APP_PASSWORDS, UserRecords.OPENID);
+        List<String> tables = List.of(
+                "user.webmail-sessions",
+                UserRecords.OPENID, "user.tokens",
+                UserRecords.APP_PASSWORDS,
+                UserRecords.PASSKEYS,
+                UserRecords.PASSWORD_LINKS,
+                UserRecords.SECOND_ADDRESSES);
         tables.forEach(table -> node.submit(UpdateRegistry.of("", UpdateRegistry.Write.put(table, ANN, "{}"))));
         backUp();
         tables.forEach(table -> node.submit(UpdateRegistry.of("", UpdateRegistry.Write.remove(table, ANN))));

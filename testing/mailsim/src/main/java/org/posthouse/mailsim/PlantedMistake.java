@@ -51,6 +51,9 @@ enum PlantedMistake {
     LOCK_SHUTS_ONLY_LOGINS("cluster.directory.DirectoryImage#isLocked", _ -> false),
     /// An app password works for every protocol.
     APP_PASSWORD_UNLIMITED("directory.AppPassword#allows", _ -> true),
+    /// A passkey's answer can be sent again.
+    PASSKEY_REPLAYED("http.PasskeyChallenges#fresh", _ -> true),
+
     /// Each replica applies entries by its own clock.
     APPLY_READS_CLOCK("mailstore.apply.Work#seconds", _ -> System.currentTimeMillis() / 1_000),
     /// A virtual server keeps trying to deliver to a user who has left it since RCPT.

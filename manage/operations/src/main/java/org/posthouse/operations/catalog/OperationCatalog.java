@@ -12,8 +12,13 @@ import org.posthouse.operations.access.AuditOperations;
 import org.posthouse.operations.access.LdapOperations;
 import org.posthouse.operations.access.OidcOperations;
 import org.posthouse.operations.access.OperatorOperations;
+import org.posthouse.operations.access.PasskeyOperations;
+import org.posthouse.operations.access.PasswordLinkOperations;
 import org.posthouse.operations.access.RoleOperations;
 import org.posthouse.operations.access.ScimOperations;
+import org.posthouse.operations.access.SecondAddressOperations;
+import org.posthouse.operations.access.SecondFactorOperations;
+import org.posthouse.operations.access.ThunderbirdOperations;
 import org.posthouse.operations.access.TokenOperations;
 import org.posthouse.operations.access.WebAccessOperations;
 import org.posthouse.operations.cluster.AddressOperations;
@@ -154,6 +159,11 @@ public final class OperationCatalog {
             LdapOperations.class,
             OidcOperations.class,
             ScimOperations.class,
+            ThunderbirdOperations.class,
+            PasskeyOperations.class,
+            PasswordLinkOperations.class,
+            SecondAddressOperations.class,
+            SecondFactorOperations.class,
             RoleOperations.class,
             TokenOperations.class);
 

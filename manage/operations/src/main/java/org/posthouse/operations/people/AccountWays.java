@@ -25,7 +25,7 @@ import org.posthouse.session.SessionsService;
 /// Lists and closes the ways into and out of one account, for a caller who may manage it.
 public record AccountWays(Invocation call, User user) {
     /// @param closable false for what LDAP or an old server manages, and on people's own page for what takes the
-    // password
+    /// password
     public record Listed(String id, WayKind kind, String what, Optional<WayOrigin> origin, boolean closable) {}
 
     /// @param typed a user's address or name
