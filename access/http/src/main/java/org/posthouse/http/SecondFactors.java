@@ -24,13 +24,14 @@ public final class SecondFactors {
     /// @param lastStep of the newest code that was used
     /// @param recoverySecrets hashes of the unused recovery codes, with spaces between
     /// @param created and `client`: when and from where it was set up; 0 and `""` if that is not known
-    record Factor(long lastStep, String recoverySecrets, long created, String client) {
+    /// @param drawn when the recovery codes were made
+    record Factor(long lastStep, String recoverySecrets, long created, String client, long drawn) {
         Factor {
             client = client == null ? "" : client;
         }
 
         Factor with(long step, String hashes) {
-            return new Factor(step, hashes, created, client);
+            return new Factor(step, hashes, created, client, drawn);
         }
 
         List<String> recovery() {
@@ -42,7 +43,11 @@ public final class SecondFactors {
     record Recovery(List<String> codes, long created, String client) {
         private Factor factor(long step) {
             return new Factor(
-                    step, codes.stream().map(SecondFactors::hash).collect(Collectors.joining(" ")), created, client);
+                    step,
+                    codes.stream().map(SecondFactors::hash).collect(Collectors.joining(" ")),
+                    created,
+                    client,
+                    created);
         }
     }
 
@@ -103,9 +108,21 @@ public final class SecondFactors {
                 .orElseGet(() -> TABLE.remove(key).ifUnchanged(image.registry()));
     }
 
+    /// Returns the command that makes the recovery codes invalid, and keeps the second factor.
+    public static UpdateRegistry dropRecovery(ClusterImage image, User user) {
+        Factor factor = TABLE.get(image, user.storedAs()).orElseThrow();
+        return UpdateRegistry.of(
+                "", write(image, user, factor.with(factor.lastStep(), ""), TABLE.secret(image, user.storedAs())));
+    }
+
     static Write withRecovery(ClusterImage image, User user, Recovery recovery) {
-        long step = TABLE.get(image, user.storedAs()).map(Factor::lastStep).orElse(0L);
-        return write(image, user, recovery.factor(step), TABLE.secret(image, user.storedAs()));
+        Factor fresh = recovery.factor(0);
+        Factor old = TABLE.get(image, user.storedAs()).orElse(fresh);
+        return write(
+                image,
+                user,
+                new Factor(old.lastStep, fresh.recoverySecrets, old.created, old.client, fresh.drawn),
+                TABLE.secret(image, user.storedAs()));
     }
 
     /// @param code proves that the user's app has the key

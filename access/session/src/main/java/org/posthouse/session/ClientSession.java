@@ -217,7 +217,7 @@ public abstract class ClientSession {
         store = seenBy(serve.user(), serve.store());
         user = serve.user();
         requester = new Requester(user, requester.client(), requester.protocol());
-        actor = Optional.of(new Actor(user, requester.protocol(), requester.client(), ""));
+        actor = Optional.of(new Actor(user, requester.protocol(), requester.client(), device));
         clock.loggedIn();
         limitSilence();
     }

@@ -7,6 +7,7 @@ import org.posthouse.delivery.Answer;
 import org.posthouse.delivery.Envelope;
 import org.posthouse.delivery.Trace;
 import org.posthouse.delivery.TraceHeading;
+import org.posthouse.delivery.trace.TraceLine;
 import org.posthouse.mailstore.Attributes;
 
 /// Tells the [Trace] what a session answers. Each method returns the answer that it was given.
@@ -72,6 +73,7 @@ final class DoorTrace {
     private static String client(SmtpSession session, String remark) {
         return "from " + session.conversation().remote().getAddress().getHostAddress()
                 + (session.conversation().secure() ? " in TLS" : " in clear") + remark
+                + (session.device().isEmpty() ? "" : TraceLine.APP_PASSWORD + session.device())
                 + (session.user() == null ? "" : ", logged in as " + session.user());
     }
 }

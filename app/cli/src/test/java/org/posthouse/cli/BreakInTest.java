@@ -79,8 +79,7 @@ class BreakInTest extends TenantFixture {
                      'methodCalls':[['%s',{'accountId':'%s',%s},'a']]}
                     """.formatted(method, Ids.account(user), arguments);
             return JsonMappers.DATA
-                    .readTree(web.post("/jmap/api", request)
-                            .body())
+                    .readTree(web.post("/jmap/api", request).body())
                     .at("/methodResponses/0/1");
         }
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -53,11 +52,6 @@ class CredentialsTest extends TenantFixture {
 
     private static String bearer(String token) {
         return "OAUTHBEARER " + base64("n,,\1auth=Bearer " + token + "\1\1");
-    }
-
-    private InetSocketAddress atFrontEnd(int port) {
-        return new InetSocketAddress(
-                InetAddress.getLoopbackAddress(), atNode(port).getPort());
     }
 
     private interface Dialogue {

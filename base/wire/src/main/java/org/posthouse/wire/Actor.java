@@ -20,6 +20,8 @@ public record Actor(String user, String protocol, String address, String device)
     /// The protocol of the console, of people's own page and of the API.
     public static final String CONSOLE = "console";
 
+    public static final String COMMAND_LINE = "command-line";
+
     private static final int DEVICE_CHARS_MAX = 160;
     private static final String FIELD = "actor";
     private static final ScopedValue<Optional<Actor>> CURRENT = ScopedValue.newInstance();
@@ -28,7 +30,7 @@ public record Actor(String user, String protocol, String address, String device)
         device = device.length() > DEVICE_CHARS_MAX ? device.substring(0, DEVICE_CHARS_MAX) : device;
     }
 
-    /// Empty for the cluster's own work, for deliveries and on the command line.
+    /// Empty for the cluster's own work and for deliveries.
     public static Optional<Actor> current() {
         return CURRENT.orElse(Optional.empty());
     }
@@ -39,6 +41,11 @@ public record Actor(String user, String protocol, String address, String device)
 
     public static <T, X extends Exception> T runAs(Optional<Actor> actor, ScopedValue.CallableOp<T, X> work) throws X {
         return ScopedValue.where(CURRENT, actor).call(work);
+    }
+
+    /// Whether it is an administrator who acts on that user's account.
+    public boolean administers(String account) {
+        return protocol.equals(COMMAND_LINE) || (protocol.equals(CONSOLE) && !user.equals(account));
     }
 
     public Actor withUser(String name) {

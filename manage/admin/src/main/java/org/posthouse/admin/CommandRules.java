@@ -215,7 +215,7 @@ public record CommandRules(Caller caller, ClusterImage image) {
         Optional<String> provisioned = ScimTables.tenantOf(write);
         if (provisioned.isPresent()) {
             return Needs.ofTenant(provisioned.get());
-}
+        }
         if (write.table().equals(FactorRule.TABLE.name())) {
             List<String> bound = UserSet.of(write.key())
                     .users(image, false)

@@ -54,8 +54,12 @@ record ConfigurationRestore(BackupNode host, ClusterImage saved, ResultDraft rep
             CopyRepair.TABLE);
 
     /// Credentials that are revoked by removing them.
-    static final Set<String> REVOCABLE =
-            Set.of(UserRecords.APP_PASSWORDS, UserRecords.OPENID, "user.tokens", UserRecords.PASSKEYS, UserRecords.SECOND_ADDRESSES);
+    static final Set<String> REVOCABLE = Set.of(
+            UserRecords.APP_PASSWORDS,
+            UserRecords.OPENID,
+            "user.tokens",
+            UserRecords.PASSKEYS,
+            UserRecords.SECOND_ADDRESSES);
 
     void settings(String point) throws IOException {
         host.require(new RestoreCommand.RestoreSettings(new RestoreEvent.SettingsRestored(

@@ -84,7 +84,8 @@ class EndedSinceTest extends WithBackup {
         node.append(ANN, "INBOX", "hers");
         List<String> tables = List.of(
                 "user.webmail-sessions",
-                UserRecords.OPENID, "user.tokens",
+                UserRecords.OPENID,
+                "user.tokens",
                 UserRecords.APP_PASSWORDS,
                 UserRecords.PASSKEYS,
                 UserRecords.PASSWORD_LINKS,

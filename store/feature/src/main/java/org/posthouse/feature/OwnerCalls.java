@@ -36,7 +36,7 @@ public final class OwnerCalls {
                     ? Actor.current()
                     : Optional.of(new Actor(
                             context.peer(),
-                            "command-line",
+                            Actor.COMMAND_LINE,
                             context.remote()
                                     .peerAddress()
                                     .map(InetAddress::getHostAddress)

@@ -14,6 +14,7 @@ import org.posthouse.mail.UidSet;
 import org.posthouse.mailsim.jvm.MethodHooks;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.sieve.SieveAction;
+import org.posthouse.wire.Actor;
 
 /// Mistakes that can be planted in the product, to see the simulator find them. Each replaces one method.
 enum PlantedMistake {
@@ -54,6 +55,9 @@ enum PlantedMistake {
     /// A passkey's answer can be sent again.
     PASSKEY_REPLAYED("http.PasskeyChallenges#fresh", _ -> true),
 
+    /// An undo takes back the user's own changes too.
+    UNDO_OVERRULES_USER(
+            "undo.LoginSelection#has", call -> !((Actor) call[1]).address().isEmpty()),
     /// Each replica applies entries by its own clock.
     APPLY_READS_CLOCK("mailstore.apply.Work#seconds", _ -> System.currentTimeMillis() / 1_000),
     /// A virtual server keeps trying to deliver to a user who has left it since RCPT.

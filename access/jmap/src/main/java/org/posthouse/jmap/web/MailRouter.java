@@ -95,8 +95,12 @@ public final class MailRouter {
 
     private static Actor actor(MailVisit visit, Requester who) {
         String protocol = visit.caller().byCookie() ? "webmail" : who.protocol();
+        String device = visit.caller().device();
         return new Actor(
-                who.user(), protocol, who.client(), visit.header("User-Agent").orElse(""));
+                who.user(),
+                protocol,
+                who.client(),
+                device.isEmpty() ? visit.header("User-Agent").orElse("") : device);
     }
 
     private static Problem problem(StoreException e) {

@@ -10,6 +10,7 @@ import org.posthouse.delivery.Trace;
 import org.posthouse.delivery.TraceHeading;
 import org.posthouse.directory.Redirect;
 import org.posthouse.mail.SenderTags;
+import org.posthouse.wire.Actor;
 
 /// A step of a message as it is kept and sent: one line, with tabs between its fields, the recipients last.
 ///
@@ -34,6 +35,9 @@ public record TraceLine(
     private static final int ID_KEY_CHARS = 8;
 
     private static final String LOGIN = "logged in as ";
+
+    /// Precedes the name of the app password, which the login follows.
+    public static final String APP_PASSWORD = ", with the app password ";
 
     /// Creates a line without From and Message-ID.
     public TraceLine(
@@ -116,11 +120,14 @@ public record TraceLine(
                         .anyMatch(address -> term.startsWith("@") ? address.endsWith(term) : address.equals(term));
     }
 
-    /// Returns the client's address, if this step accepted a message from that user's login.
-    public Optional<String> submittedBy(String user) {
-        return event.equals("accepted") && text.endsWith(LOGIN + user)
-                ? Optional.of(text.split(" ", 3)[1])
-                : Optional.empty();
+    /// Returns the login, if this step accepted a message from that user.
+    public Optional<Actor> submittedBy(String user) {
+        String login = ", " + LOGIN + user;
+        if (!event.equals("accepted") || !text.endsWith(login)) {
+            return Optional.empty();
+        }
+        String[] parts = text.substring(0, text.length() - login.length()).split(APP_PASSWORD, 2);
+        return Optional.of(new Actor(user, "submission", text.split(" ", 3)[1], parts.length == 1 ? "" : parts[1]));
     }
 
     /// Whether its envelope has an address in an `@domain`. Anybody can write any From.

@@ -21,17 +21,22 @@ import org.posthouse.cluster.directory.SendRight;
 import org.posthouse.cluster.directory.Tenants;
 import org.posthouse.cluster.directory.UserRecords;
 import org.posthouse.feature.RegistryTable;
+import org.posthouse.http.Passkey;
+import org.posthouse.http.SecondAddress;
+import org.posthouse.http.SecondFactors;
 import org.posthouse.http.WebSession;
 
 /// The ways of one user that are in the cluster's image.
 record ImageWays(ClusterImage image, User user) {
-    private static final String PASSKEYS = UserRecords.PREFIX + "passkeys";
-    private static final String SECOND_ADDRESSES = UserRecords.PREFIX + "second-addresses";
-    private static final String PASSWORD_LINKS = UserRecords.PREFIX + "password-links";
     private static final String TOKENS = UserRecords.PREFIX + "tokens";
     /// The registry's tables of credentials.
     static final List<String> TABLES = List.of(
-            UserRecords.SECOND_FACTORS, PASSKEYS, SECOND_ADDRESSES, PASSWORD_LINKS, UserRecords.APP_PASSWORDS, TOKENS);
+            UserRecords.SECOND_FACTORS,
+            UserRecords.PASSKEYS,
+            UserRecords.SECOND_ADDRESSES,
+            UserRecords.PASSWORD_LINKS,
+            UserRecords.APP_PASSWORDS,
+            TOKENS);
 
     /// @param closing the commands that close it; none if it is managed elsewhere
     record Found(AccountWay way, List<Command> closing) {
@@ -92,7 +97,7 @@ record ImageWays(ClusterImage image, User user) {
         Optional<Credential> app = rows(UserRecords.SECOND_FACTORS)
                 .filter(row -> !row.entry.secret().isEmpty())
                 .findFirst();
-        long passkeys = rows(PASSKEYS).count();
+        long passkeys = rows(UserRecords.PASSKEYS).count();
         Write noFactor = Write.remove(UserRecords.SECOND_FACTORS, user.storedAs());
         return Stream.concat(
                 app.stream()
@@ -106,24 +111,29 @@ record ImageWays(ClusterImage image, User user) {
                                                 : Write.put(row.table, row.key, row.entry.value())
                                                         .ifUnchanged(image.registry())),
                                 signOut())),
-                rows(PASSKEYS)
+                rows(UserRecords.PASSKEYS)
                         .map(row -> row.way(
                                 WayKind.PASSKEY,
                                 row.text("name"),
-                                passkeys == 1 && app.isEmpty()
-                                        ? UpdateRegistry.of("", Write.remove(row.table, row.key), noFactor)
-                                        : row.removal(),
+                                Passkey.revoke(image, user, row.text("id")),
                                 signOut())));
     }
 
     private Stream<Found> credentials() {
         return Stream.of(
-                        rows(SECOND_ADDRESSES)
+                        rows(UserRecords.SECOND_ADDRESSES)
                                 .map(row -> row.way(
                                         WayKind.SECOND_ADDRESS,
                                         row.text("address") + " can reset the password",
-                                        row.removal())),
-                        rows(PASSWORD_LINKS)
+                                        SecondAddress.remove(image, user))),
+                        rows(UserRecords.SECOND_FACTORS)
+                                .filter(_ -> SecondFactors.recoveryCodes(image, user) > 0)
+                                .map(row -> new Found(
+                                        WayKind.RECOVERY_CODES,
+                                        row.text("drawn"),
+                                        "codes in place of the second factor",
+                                        SecondFactors.dropRecovery(image, user))),
+                        rows(UserRecords.PASSWORD_LINKS)
                                 .filter(row -> row.json().path("generation").asLong() >= user.generation())
                                 .map(row ->
                                         row.way(WayKind.PASSWORD_LINK, "a link to set the password", row.removal())),

@@ -9,6 +9,7 @@ public enum WayKind {
     PASSWORD,
     SECOND_FACTOR,
     PASSKEY,
+    RECOVERY_CODES,
     SECOND_ADDRESS,
     PASSWORD_LINK,
     SINGLE_SIGN_ON,
@@ -36,7 +37,7 @@ public enum WayKind {
 
     /// Whether users must give their password to change it, and so cannot close it from the list.
     public boolean guardsSignIn() {
-        return Set.of(PASSWORD, SECOND_FACTOR, PASSKEY, SECOND_ADDRESS, SINGLE_SIGN_ON)
+        return Set.of(PASSWORD, SECOND_FACTOR, PASSKEY, RECOVERY_CODES, SECOND_ADDRESS, SINGLE_SIGN_ON)
                 .contains(this);
     }
 

@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.posthouse.admin.ways.WayKind;
 import org.posthouse.calls.Calls;
 import org.posthouse.mailstore.activity.ActivityLog;
 import org.posthouse.operations.Arg;
@@ -23,6 +24,8 @@ import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.client.Failures.UsageException;
+import org.posthouse.operations.people.AccountWays;
+import org.posthouse.operations.store.ActivitySources.MadeWay;
 import org.posthouse.operations.store.ActivitySources.Submission;
 import org.posthouse.services.text.Reports;
 import org.posthouse.services.text.Since;
@@ -82,6 +85,19 @@ public final class ActivityOperations {
                     "sent",
                     1,
                     what + ", id " + sent.id());
+        }
+        for (MadeWay made : sources.ways()) {
+            boolean redirects =
+                    made.way().kind() == WayKind.FORWARD || made.way().kind() == WayKind.RULE;
+            if (redirects || !made.inHistory()) {
+                found.add(
+                        made.seconds(),
+                        made.actor(),
+                        made.actor().withUser(address),
+                        redirects ? "redirected" : "added",
+                        1,
+                        (redirects ? "mail by a " : "") + made.text());
+            }
         }
         ActivityList list = found.list();
         return new History(
@@ -184,6 +200,7 @@ public final class ActivityOperations {
                             "nothing of " + wanted + " is on record since then; see 'posthouse user activity'");
                 }
             }
+
             UndoReport report;
             try (var _ = MovePauses.forDeletedMailOf(call, sources.user().storedAs())) {
                 var order = new UndoFeature.Order(sources.user().address(), which, took, subjects, ignoreQuota, yes);
@@ -191,6 +208,12 @@ public final class ActivityOperations {
             }
             List<Finding> changes = new ArrayList<>(report.changes());
             List<Finding> conflicts = new ArrayList<>(report.conflicts());
+            for (MadeWay made : sources.ways()) {
+                if (!made.inHistory() && made.seconds() >= since && which.has(made.actor())) {
+                    (made.way().closable() ? changes : conflicts)
+                            .add(close(new AccountWays(call, sources.user()), made));
+                }
+            }
             visits.stream()
                     .map(sources::place)
                     .distinct()
@@ -208,6 +231,19 @@ public final class ActivityOperations {
             }
             return new Undone(
                     yes, changes, conflicts, sources.gaps().stream().distinct().toList());
+        }
+
+        private Finding close(AccountWays ways, MadeWay made) throws IOException {
+            if (yes && made.way().closable()) {
+                String _ = ways.close(made.way());
+            }
+            String text = made.way().closable()
+                    ? "close " + made.text()
+                            + AccountWays.besides(made.way().kind())
+                                    .map("; "::concat)
+                                    .orElse("")
+                    : made.text() + " has to be changed where it was set";
+            return new Finding(1, "way in or out", text, List.of());
         }
 
         @Override

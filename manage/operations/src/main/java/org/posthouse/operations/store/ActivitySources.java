@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.posthouse.admin.Permission;
 import org.posthouse.calls.Calls;
 import org.posthouse.cluster.ClusterImage;
@@ -23,12 +24,13 @@ import org.posthouse.operations.Invocation;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.client.TransferClient;
+import org.posthouse.operations.people.AccountWays;
 import org.posthouse.undo.LoginSelection;
 import org.posthouse.undo.UndoFeature;
 import org.posthouse.wire.Actor;
 
-/// Finds what a user's logins did outside the account's own history: the mail that they sent, and their changes
-/// in other accounts.
+/// Finds what a user's logins did outside the account's own history: the mail that they sent, the ways in and
+/// out that they made, and their changes in other accounts.
 final class ActivitySources {
     private final Invocation call;
     private final ClusterImage image;
@@ -36,8 +38,22 @@ final class ActivitySources {
     private final User user;
     private final List<String> gaps = new ArrayList<>();
 
-    /// A message that was submitted by SMTP or JMAP; the trace knows only the address of its client.
+    /// A message that was submitted by SMTP or JMAP, which the trace does not tell apart.
     record Submission(long seconds, String id, Actor actor, int recipients) {}
+
+    record MadeWay(long seconds, Actor actor, AccountWays.Listed way) {
+        /// Whether the account's history has it, with what was there before.
+        boolean inHistory() {
+            return switch (way.kind()) {
+                case FOLDER, CALENDAR, CALENDAR_LINK, ADDRESS_BOOK, RULE, OUT_OF_OFFICE -> true;
+                default -> false;
+            };
+        }
+
+        String text() {
+            return way.kind().word() + " (" + way.what() + ")";
+        }
+    }
 
     ActivitySources(Invocation call, String typedUser) throws IOException {
         this.call = call;
@@ -77,6 +93,19 @@ final class ActivitySources {
         return all;
     }
 
+    /// Lists the open ways that the user's own logins have made.
+    List<MadeWay> ways() throws IOException {
+        return new AccountWays(call, user)
+                .list().stream()
+                        .flatMap(way -> way.origin().stream().flatMap(origin -> Stream.of(new MadeWay(
+                                        origin.millis() / 1000,
+                                        new Actor(
+                                                user.storedAs(), origin.protocol(), origin.address(), origin.device()),
+                                        way))
+                                .filter(made -> made.actor.loginId().equals(origin.login()))))
+                        .toList();
+    }
+
     String place(ActivityLog.Visit visit) {
         return visit.owner().matches("(?s)(Public|Shared)/.*")
                 ? visit.owner()
@@ -107,9 +136,9 @@ final class ActivitySources {
         Map<String, Submission> byId = new LinkedHashMap<>();
         for (String line : lines) {
             TraceLine.parse(line)
-                    .ifPresent(step -> step.submittedBy(user.address()).ifPresent(client -> {
+                    .ifPresent(step -> step.submittedBy(user.address()).ifPresent(login -> {
                         int earlier = byId.containsKey(step.id()) ? byId.get(step.id()).recipients : 0;
-                        Actor actor = new Actor(user.storedAs(), "submission", client, "");
+                        Actor actor = login.withUser(user.storedAs());
                         byId.put(
                                 step.id(),
                                 new Submission(

@@ -48,8 +48,7 @@ record ActivityWriter(Work work) {
 
     /// What administrators do is in the audit log, and is not for a user to see or undo.
     private Optional<Actor> login(String owner) {
-        return work.actor.filter(
-                actor -> !actor.protocol().equals(Actor.CONSOLE) || actor.user().equals(owner));
+        return work.actor.filter(actor -> !actor.administers(owner));
     }
 
     /// Whether an undo needs to know of a change that no login made.

@@ -57,10 +57,7 @@ public final class WayNotes {
             return Base64.getEncoder()
                     .encodeToString(new ByteWriter()
                             .number(millis)
-                            .text(actor.user())
-                            .text(actor.protocol())
-                            .text(actor.address())
-                            .text(actor.device())
+                            .actor(actor)
                             .text(subject.name())
                             .text(key)
                             .number(folderNumber)
@@ -70,13 +67,7 @@ public final class WayNotes {
 
         private static Note parse(String text) {
             ByteReader in = new ByteReader(Base64.getDecoder().decode(text));
-            return new Note(
-                    in.number(),
-                    new Actor(in.text(), in.text(), in.text(), in.text()),
-                    Subject.valueOf(in.text()),
-                    in.text(),
-                    in.number(),
-                    in.text());
+            return new Note(in.number(), in.actor(), Subject.valueOf(in.text()), in.text(), in.number(), in.text());
         }
     }
 

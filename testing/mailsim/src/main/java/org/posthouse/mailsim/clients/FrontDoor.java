@@ -30,7 +30,11 @@ public final class FrontDoor {
     }
 
     public static ImapClient imap(Persona user) throws IOException {
-        return ImapClient.login(port(143), user.address, PASSWORD, TIMEOUT);
+        return imap(user, PASSWORD);
+    }
+
+    public static ImapClient imap(Persona user, String password) throws IOException {
+        return ImapClient.login(port(143), user.address, password, TIMEOUT);
     }
 
     public static Pop3Client pop3(Persona user) throws IOException {
@@ -40,7 +44,11 @@ public final class FrontDoor {
     }
 
     public static DavClient https(Persona user) {
-        return new DavClient(URI.create("https://127.0.0.1:443"), user.address, PASSWORD);
+        return https(user, PASSWORD);
+    }
+
+    public static DavClient https(Persona user, String password) {
+        return new DavClient(URI.create("https://127.0.0.1:443"), user.address, password);
     }
 
     private static InetSocketAddress port(int number) {

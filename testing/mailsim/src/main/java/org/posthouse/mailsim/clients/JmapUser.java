@@ -21,7 +21,11 @@ public final class JmapUser implements AutoCloseable {
     private final String uploads;
 
     public JmapUser(Persona user) throws IOException {
-        https = FrontDoor.https(user);
+        this(FrontDoor.https(user));
+    }
+
+    public JmapUser(DavClient https) throws IOException {
+        this.https = https;
         JsonNode session = request("GET", "/jmap/session", "");
         account = session.at("/primaryAccounts/urn:ietf:params:jmap:mail").asText();
         uploads = URI.create(session.path("uploadUrl").asText().replace("{accountId}", account))
@@ -36,7 +40,7 @@ public final class JmapUser implements AutoCloseable {
     public JsonNode call(String method, String arguments) throws IOException {
         String body = """
             {'using':['urn:ietf:params:jmap:core','urn:ietf:params:jmap:mail','urn:ietf:params:jmap:submission',
-            'urn:ietf:params:jmap:vacationresponse'],
+            'urn:ietf:params:jmap:vacationresponse','urn:ietf:params:jmap:sieve'],
             'methodCalls':[['%s',{'accountId':'%s',%s},'0']]}""".formatted(method, account, arguments);
         JsonNode answer = request("POST", "/jmap/api", body.replace('\'', '"')).at("/methodResponses/0");
         if (!answer.path(0).asText().equals(method)

@@ -16,6 +16,8 @@ public final class BrokenPromise extends RuntimeException {
         IDS_MEAN_ONE_THING,
         ONLY_GRANTED_ACCESS,
         REPLICAS_AGREE,
+        /// After an undo, an account is as if only its user had acted.
+        UNDO_IS_EXACT,
         /// Without a fault no client gets an error, whoever is being moved.
         CLIENTS_SERVED,
         /// When faults stop, queues drain, moves end and commands succeed.

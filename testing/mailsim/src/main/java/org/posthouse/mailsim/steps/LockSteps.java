@@ -86,11 +86,7 @@ final class LockSteps {
             scene.operator.run("user rename " + victim + " new-" + victim, "no user|alias");
             victim.address = "new-" + victim;
         } else {
-            try {
-                scene.operator.attempt("user move " + victim + " --to " + server + " --no-wait");
-            } catch (IOException _) {
-                // The user may be there already.
-            }
+            scene.startMove(victim, server);
         }
     }
 

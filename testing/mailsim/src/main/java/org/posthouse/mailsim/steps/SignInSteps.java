@@ -62,11 +62,7 @@ final class SignInSteps {
             scene.operator.run("user rename " + user + " new-" + user, "no user");
             user.address = "new-" + user;
         } else {
-            try {
-                scene.operator.attempt("user move " + user + " --to " + servers.getLast() + " --no-wait");
-            } catch (IOException _) {
-                // The user may be there already.
-            }
+            scene.startMove(user, servers.getLast());
         }
         worksOnce("/sign-in/passkey", this::answer);
         scene.operator.run("passkey revoke " + user + " phone", "no passkey");

@@ -95,6 +95,14 @@ public final class SimScene {
         });
     }
 
+    void startMove(Persona user, String server) {
+        try {
+            operator.attempt("user move " + user + " --to " + server + " --no-wait");
+        } catch (IOException _) {
+            // The user may be there already.
+        }
+    }
+
     interface ImapWork {
         void run(ImapReader imap) throws IOException;
     }

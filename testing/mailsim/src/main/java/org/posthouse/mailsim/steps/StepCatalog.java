@@ -29,12 +29,20 @@ public final class StepCatalog {
                     RecoverySteps.ALL,
                     FaultSteps.ALL,
                     TenantSteps.ALL,
-                    LockSteps.ALL, ProvisioningSteps.ALL, SignInSteps.ALL)
+                    LockSteps.ALL,
+                    ProvisioningSteps.ALL,
+                    SignInSteps.ALL,
+                    IntruderSteps.ALL)
             .flatMap(List::stream)
             .toList();
 
     /// Features that only seeds from [#LATER_SEEDS] on have, so that the first seeds keep finding the planted mistakes.
-    private static final Set<String> LATER_FEATURES = Set.of(TenantSteps.FEATURE, LockSteps.FEATURE, ProvisioningSteps.FEATURE, SignInSteps.FEATURE);
+    private static final Set<String> LATER_FEATURES = Set.of(
+            TenantSteps.FEATURE,
+            LockSteps.FEATURE,
+            ProvisioningSteps.FEATURE,
+            SignInSteps.FEATURE,
+            IntruderSteps.FEATURE);
 
     private static final long LATER_SEEDS = 1000;
 

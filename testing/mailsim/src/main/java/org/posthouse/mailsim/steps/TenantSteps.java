@@ -63,7 +63,7 @@ final class TenantSteps {
         if (step.says(0, "suspended")) {
             scene.operator.run("tenant suspend " + outsider.name);
         } else if (step.says(0, "moved")) {
-            startMove();
+            scene.startMove(outsider, anyServer());
         } else {
             String renamed = "new-" + outsider.address;
             scene.operator.run("user rename " + outsider + " " + renamed, "no user");
@@ -80,14 +80,6 @@ final class TenantSteps {
     private String anyServer() {
         List<String> servers = List.copyOf(scene.cluster.servers());
         return servers.get(random.nextInt(servers.size()));
-    }
-
-    private void startMove() {
-        try {
-            scene.operator.attempt("user move " + outsider + " --to " + anyServer() + " --no-wait");
-        } catch (IOException _) {
-            // The user may be there already.
-        }
     }
 
     /// Returns whether the message was acknowledged; if not, it may still arrive.

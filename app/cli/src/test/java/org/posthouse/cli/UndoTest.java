@@ -1,0 +1,107 @@
+package org.posthouse.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.posthouse.testkit.ImapClient;
+import org.posthouse.testkit.Wait;
+import org.posthouse.wire.JsonMappers;
+
+/// `user activity` and `user undo` by real protocols, and on the user's own page. The module `undo` tests the rules.
+class UndoTest extends TenantFixture {
+
+    private String login(String user, String field, String value) throws IOException {
+        return JsonMappers.DATA
+                .readTree(type("user activity " + user + " --json"))
+                .get("logins")
+                .valueStream()
+                .filter(each -> each.get(field).asText().equals(value))
+                .findFirst()
+                .orElseThrow()
+                .get("id")
+                .asText();
+    }
+
+    private static void say(ImapClient imap, String... commands) throws IOException {
+        try (imap) {
+            for (String command : commands) {
+                var _ = imap.command(command);
+            }
+        }
+    }
+
+    private Web signIn(String user) throws IOException {
+        Web web = web();
+        assertThat(web.post("/sign-in", "address=" + user + "&password=" + PASSWORD + "&next=/account")
+                        .status())
+                .isEqualTo(303);
+        return web;
+    }
+
+    @Test
+    void undoesOneDeviceAndNamesWhatItDidElsewhere() throws IOException {
+        receive(ANN, "invoice");
+        receive(BOB, "shared");
+        say(imap(BOB), "SETACL INBOX " + ANN + " lrte");
+        String phone = type("app-password create " + ANN + " phone");
+        String[] wipe = {"SELECT INBOX", "STORE 1 +FLAGS (\\Deleted)", "EXPUNGE"};
+        say(ImapClient.login(atNode(143), ANN, phone, Wait.PATIENCE), wipe);
+        say(
+                ImapClient.login(atNode(143), ANN, phone, Wait.PATIENCE),
+                "SELECT \"Other Users/" + BOB + "/INBOX\"",
+                wipe[1],
+                wipe[2]);
+        say(imap(ANN), "CREATE Mine");
+        assertThat(submit(ANN, ANN, "host@example.org", "sent")).isEqualTo("accepted");
+        Wait.until("the trace", () -> type("user activity " + ANN).contains("sent a message to 1 recipient"));
+
+        String options = " --since 1h --login " + login(ANN, "device", "phone");
+        assertThat(type("user undo " + ANN + options))
+                .contains("1 message: restore to INBOX", "the account " + BOB, "1 message: sent from", "Add --yes")
+                .doesNotContain("Mine", "invoice");
+        assertThat(inbox(ANN)).isZero();
+        assertThat(type("user undo " + ANN + options + " --yes --subjects")).contains("invoice");
+        assertThat(List.of(inbox(ANN), inbox(BOB))).containsExactly(1L, 0L);
+        type("user undo " + BOB + options + " --yes");
+        assertThat(inbox(BOB)).isOne();
+        assertThat(run("user undo " + ANN + " --since 1h --login 192.0.2.1").err())
+                .contains("nothing of 192.0.2.1 is on record");
+        try (Web admin = web().token("--scope tenant --tenant acme")) {
+            assertThat(admin.post(
+                                    "/api/user/undo",
+                                    "{'user':'" + ANN + "','login':['127.0.0.1'],'since':'1h','subjects':true}")
+                            .status())
+                    .isEqualTo(403);
+        }
+    }
+
+    @Test
+    void usersUndoOnTheirOwnPage() throws IOException {
+        String user = "uma@acme.example";
+        addUsers(user);
+        receive(user, "<b>invoice</b>");
+        say(imap(user), "RENAME INBOX \"<i>Lair\"");
+        try (Web web = signIn(user)) {
+            assertThat(web.post("/my/forward", "targets=eve@far.example&password=" + PASSWORD)
+                            .status())
+                    .isEqualTo(303);
+            Wait.until("the forward's origin", () -> type("user activity " + user)
+                    .contains("redirected mail by a forward"));
+            assertThat(web.send("GET", "/my/activity?address=" + ANN, "").body())
+                    .contains("from INBOX to &lt;i&gt;Lair");
+            String form = "since=2020-01-01T00:00&login=" + login(user, "protocol", "imap") + ","
+                    + login(user, "protocol", "console");
+            assertThat(web.send("GET", "/my/activity/undo?" + form, "").body())
+                    .contains("&lt;b&gt;invoice", "close forward");
+            assertThat(inbox(user)).isZero();
+            assertThat(web.post("/my/activity/undo", form).status()).isEqualTo(303);
+            assertThat(web.post("/people/user/activity/undo", form + "&address=" + ANN)
+                            .status())
+                    .isIn(403, 404);
+        }
+        assertThat(inbox(user)).isOne();
+        assertThat(type("forward list")).doesNotContain("eve@");
+    }
+}
