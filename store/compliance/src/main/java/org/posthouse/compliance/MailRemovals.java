@@ -20,6 +20,7 @@ import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.RecordLifetime;
 import org.posthouse.mailstore.records.Records;
 import org.posthouse.mailstore.records.StoredJob;
+import org.posthouse.wire.TrustedClock;
 
 /// Runs a virtual server's removals. A step removes what the previous one stored, under fixed command ids, so the next
 /// owner repeats it with the same result and count.
@@ -125,7 +126,9 @@ final class MailRemovals implements BackgroundJob {
         MailSearch.Page page = new MailSearch(server, order.query()).page(order.users(), false, job.position());
         Map<Long, UidSet.Builder> found = new HashMap<>();
         for (MailSearch.Hit hit : page.hits()) {
-            if (Math.min(hit.item().dateSeconds(), hit.item().savedSeconds()) <= order.seconds()) {
+            long arrived = Math.min(hit.item().dateSeconds(), hit.item().savedSeconds());
+            if (arrived <= order.seconds()
+                    || TrustedClock.inFuture(arrived * 1000, server.clock().instant())) {
                 found.computeIfAbsent(hit.folderId(), _ -> new UidSet.Builder())
                         .add(hit.item().uid());
             }
