@@ -137,7 +137,8 @@ class SigningInTest extends TenantFixture {
         assertThat(type("password-link list")).doesNotContain(ANN);
         post("/sign-in/forgot", "address=" + ANN);
         URI last = mailedLink(3);
-        type("second-address remove " + ANN);
+        type("user close " + ANN + " "
+                + type("user ways " + ANN).replaceFirst("(?s).*\\n(\\w+) +second-address.*", "$1"));
         assertThat(use(last, NEW_PASSWORD)).isEqualTo(403);
         assertThat(post("/sign-in/forgot", "address=" + ANN)).isEqualTo(429);
     }
@@ -153,6 +154,8 @@ class SigningInTest extends TenantFixture {
                     .isEqualTo(303);
         }
         assertThat(type("queue list")).contains("home@far.example");
+        assertThat(type("second-address remove host@example.org", "second-address list"))
+                .doesNotContain("home@");
     }
 
     @Test

@@ -51,7 +51,7 @@ abstract class TenantFixture {
     Path folder;
     NodeAgent node;
     private ClusterFolder cluster;
-    private FrontEnd frontEnd;
+    FrontEnd frontEnd;
     private int base;
 
     private static ScriptedNames names() {

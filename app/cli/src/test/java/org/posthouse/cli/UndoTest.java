@@ -4,13 +4,36 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.posthouse.delivery.trace.TraceKeeper;
+import org.posthouse.http.Totp;
+import org.posthouse.jobs.Background;
 import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.Wait;
 import org.posthouse.wire.JsonMappers;
 
 /// `user activity` and `user undo` by real protocols, and on the user's own page. The module `undo` tests the rules.
 class UndoTest extends TenantFixture {
+
+    private static final String UNA = "una@acme.example";
+
+    /// Only a process of its own keeps the trace by itself.
+    @BeforeAll
+    void keepTrace() throws IOException {
+        addUsers(UNA);
+        new TraceKeeper("f1", Optional.empty(), frontEnd::nodes, Background.system(), new Random(1)).start();
+    }
+
+    @AfterAll
+    void endTrace() {
+        Thread.getAllStackTraces().keySet().stream()
+                .filter(each -> each.getName().equals("trace"))
+                .forEach(Thread::interrupt);
+    }
 
     private String login(String user, String field, String value) throws IOException {
         return JsonMappers.DATA
@@ -42,36 +65,36 @@ class UndoTest extends TenantFixture {
 
     @Test
     void undoesOneDeviceAndNamesWhatItDidElsewhere() throws IOException {
-        receive(ANN, "invoice");
+        receive(UNA, "invoice");
         receive(BOB, "shared");
-        say(imap(BOB), "SETACL INBOX " + ANN + " lrte");
-        String phone = type("app-password create " + ANN + " phone");
+        say(imap(BOB), "SETACL INBOX " + UNA + " lrte");
+        String phone = type("app-password create " + UNA + " phone");
         String[] wipe = {"SELECT INBOX", "STORE 1 +FLAGS (\\Deleted)", "EXPUNGE"};
-        say(ImapClient.login(atNode(143), ANN, phone, Wait.PATIENCE), wipe);
+        say(ImapClient.login(atNode(143), UNA, phone, Wait.PATIENCE), wipe);
         say(
-                ImapClient.login(atNode(143), ANN, phone, Wait.PATIENCE),
+                ImapClient.login(atNode(143), UNA, phone, Wait.PATIENCE),
                 "SELECT \"Other Users/" + BOB + "/INBOX\"",
                 wipe[1],
                 wipe[2]);
-        say(imap(ANN), "CREATE Mine");
-        assertThat(submit(ANN, ANN, "host@example.org", "sent")).isEqualTo("accepted");
-        Wait.until("the trace", () -> type("user activity " + ANN).contains("sent a message to 1 recipient"));
+        say(imap(UNA), "CREATE Mine");
+        assertThat(submit(UNA, UNA, "host@example.org", "sent")).isEqualTo("accepted");
+        Wait.until("the trace", () -> type("user activity " + UNA).contains("sent a message to 1 recipient"));
 
-        String options = " --since 1h --login " + login(ANN, "device", "phone");
-        assertThat(type("user undo " + ANN + options))
+        String options = " --since 1h --login " + login(UNA, "device", "phone");
+        assertThat(type("user undo " + UNA + options))
                 .contains("1 message: restore to INBOX", "the account " + BOB, "1 message: sent from", "Add --yes")
                 .doesNotContain("Mine", "invoice");
-        assertThat(inbox(ANN)).isZero();
-        assertThat(type("user undo " + ANN + options + " --yes --subjects")).contains("invoice");
-        assertThat(List.of(inbox(ANN), inbox(BOB))).containsExactly(1L, 0L);
+        assertThat(inbox(UNA)).isZero();
+        assertThat(type("user undo " + UNA + options + " --yes --subjects")).contains("invoice");
+        assertThat(List.of(inbox(UNA), inbox(BOB))).containsExactly(1L, 0L);
         type("user undo " + BOB + options + " --yes");
         assertThat(inbox(BOB)).isOne();
-        assertThat(run("user undo " + ANN + " --since 1h --login 192.0.2.1").err())
+        assertThat(run("user undo " + UNA + " --since 1h --login 192.0.2.1").err())
                 .contains("nothing of 192.0.2.1 is on record");
         try (Web admin = web().token("--scope tenant --tenant acme")) {
             assertThat(admin.post(
                                     "/api/user/undo",
-                                    "{'user':'" + ANN + "','login':['127.0.0.1'],'since':'1h','subjects':true}")
+                                    "{'user':'" + UNA + "','login':['127.0.0.1'],'since':'1h','subjects':true}")
                             .status())
                     .isEqualTo(403);
         }
@@ -89,7 +112,7 @@ class UndoTest extends TenantFixture {
                     .isEqualTo(303);
             Wait.until("the forward's origin", () -> type("user activity " + user)
                     .contains("redirected mail by a forward"));
-            assertThat(web.send("GET", "/my/activity?address=" + ANN, "").body())
+            assertThat(web.send("GET", "/my/activity?address=" + UNA, "").body())
                     .contains("from INBOX to &lt;i&gt;Lair");
             String form = "since=2020-01-01T00:00&login=" + login(user, "protocol", "imap") + ","
                     + login(user, "protocol", "console");
@@ -97,11 +120,40 @@ class UndoTest extends TenantFixture {
                     .contains("&lt;b&gt;invoice", "close forward");
             assertThat(inbox(user)).isZero();
             assertThat(web.post("/my/activity/undo", form).status()).isEqualTo(303);
-            assertThat(web.post("/people/user/activity/undo", form + "&address=" + ANN)
+            assertThat(web.post("/people/user/activity/undo", form + "&address=" + UNA)
                             .status())
                     .isIn(403, 404);
         }
         assertThat(inbox(user)).isOne();
         assertThat(type("forward list")).doesNotContain("eve@");
+    }
+
+    @Test
+    void closesRecoveryCodesAndKeepsTheSecondFactor() throws IOException {
+        String user = "ute@acme.example";
+        addUsers(user);
+        Totp key = Totp.draw();
+        try (Web web = signIn(user)) {
+            web.post(
+                    "/account/second-factor",
+                    "password=" + PASSWORD + "&key=" + key.secret() + "&code=" + key.code(System.currentTimeMillis()));
+            List<String> before = List.of(way(user, "second-factor"), way(user, "recovery-codes"));
+            assertThat(web.post("/account/recovery-codes", "password=" + PASSWORD)
+                            .status())
+                    .isEqualTo(200);
+            assertThat(before).contains(way(user, "second-factor")).doesNotContain(way(user, "recovery-codes"));
+        }
+        assertThat(type("user close " + user + " " + way(user, "recovery-codes"), "user ways " + user))
+                .contains("second-factor")
+                .doesNotContain("recovery-codes");
+    }
+
+    private String way(String user, String kind) {
+        return type("user ways " + user)
+                .lines()
+                .filter(line -> line.contains(kind))
+                .findFirst()
+                .orElseThrow()
+                .split(" ")[0];
     }
 }
