@@ -10,7 +10,7 @@
           <td><a href="${Text.url("/people/user", "address", row.address())}">${Text.address(row.address())}</a></td>
           <td><bdi>${String.join(", ", row.targets())}</bdi></td>
           <td>${row.keepCopy() ? "yes" : "no"}</td>
-          <td><bdi>${row.remark()}</bdi></td>
+          <td class="wide"><bdi>${row.remark()}</bdi></td>
         </tr>
       @endfor
     `)

@@ -11,9 +11,9 @@
     @for(var way : page.rows())
       !{String question = "Close this for good: " + way.what() + "?" + AccountWays.besides(way.kind()).map(more -> " " + Text.sentence(more)).orElse("");}
       <tr>
-        <td>${way.kind().word().replace('-', ' ')}</td>
+        <td class="whole">${way.kind().word().replace('-', ' ')}</td>
         <td><bdi>${way.what()}</bdi></td>
-        <td>@if(way.origin().isPresent())${frame.time(way.origin().get().millis())}@else<span class="muted">not recorded</span>@endif</td>
+        <td class="whole">@if(way.origin().isPresent())${frame.time(way.origin().get().millis())}@else<span class="muted">not recorded</span>@endif</td>
         <td><bdi>${way.origin().map(origin -> origin.text(user)).orElse("")}</bdi></td>
         <td>
           @if(way.closable() && own)

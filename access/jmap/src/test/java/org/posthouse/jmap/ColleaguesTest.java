@@ -36,7 +36,8 @@ class ColleaguesTest {
                         name,
                         List.of(),
                         team,
-                        Profile.NONE));
+                        Profile.NONE,
+                        Optional.empty()));
     }
 
     private void publish() {

@@ -71,6 +71,7 @@ final class BackupCampaign extends Campaign {
         String key = "--key-file=" + elsewhere.resolve("key");
         RunningSample old = start(new RunningSample.Layout(3, 2, 1, 6, Map.of()));
         awaitSafe(old);
+        old.command("settings", "set", "security-notices", "off");
         command(old, "backup", "setup", "--to=" + backup, "--every=never", key);
         command(old, "backup", "confirm-key", key);
         try (Load running = Load.start(old, ledger(), load.pace(), seed())) {

@@ -47,6 +47,7 @@ class CampaignsClusterTest {
     @Order(0)
     void everydayCommandsDoWhatTheySay() throws IOException {
         EverydayCommands commands = new EverydayCommands(CAMPAIGNS.cluster());
+        CAMPAIGNS.cluster().command("settings", "set", "security-notices", "off"); // The campaigns count all mail.
         commands.users();
         commands.moves();
     }

@@ -128,7 +128,8 @@ class DirectoryDecisionsTest {
                         "",
                         List.of(),
                         false,
-                        Profile.NONE));
+                        Profile.NONE,
+                        Optional.empty()));
         accepted(new Command.RemoveAlias("post@example.org"));
         accepted(new Command.RemoveUser("anna@example.org"));
         accepted(new Command.RemoveUser("bert@example.org"));

@@ -87,6 +87,7 @@ public final class RulesCampaign extends Campaign {
     @Override
     public void run() throws IOException {
         RunningSample cluster = start(layout());
+        cluster.command("settings", "set", "security-notices", "off");
         try (ImapClient client = login(cluster, USER)) {
             for (List<String> outcome : OUTCOMES) {
                 client.command("CREATE " + outcome.getFirst());

@@ -99,6 +99,7 @@ public final class WebmailCampaign extends Campaign {
     public void run() throws IOException {
         cluster = start(layout());
         awaitSafe(cluster);
+        cluster.command("settings", "set", "security-notices", "off");
         for (String user : USERS) {
             command("user add " + user + " --password " + PASSWORD + " --virtual-server vs1 --quota 2G");
         }
