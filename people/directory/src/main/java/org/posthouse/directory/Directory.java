@@ -379,11 +379,14 @@ public final class Directory {
             requireKnownState(user);
             return byApp.get();
         }
-        LogIn outcome = accept(user, secret);
-        if (outcome instanceof LogIn.Accepted && FactorRule.needsAppPassword(registry.get(), user)) {
-            throw new AppPasswordRequiredException();
+        if (FactorRule.needsAppPassword(registry.get(), user)) {
+            LoginNotes.add(AppPasswordRequiredException.TEXT);
+            if (accept(user, secret) instanceof LogIn.Accepted) {
+                throw new AppPasswordRequiredException();
+            }
+            return new LogIn.Refused();
         }
-        return outcome;
+        return accept(user, secret);
     }
 
     private LogIn accept(User user, Secret secret) throws IOException {
