@@ -28,17 +28,17 @@
           look = "danger", confirm = "Let the provider disable any number of users?")
     `)
   @endif
-  @template.part.card(title = "Groups", body = @`
-    @template.part.table(columns = "Group|Members|Linked to", empty = state.groups().isEmpty(), otherwise = "The provider has sent no groups.", rows = @`
+  @template.part.card(title = "Groups", lead = "A linked group's users are members of that list or team mailbox.", body = @`
+    @template.part.table(columns = "Group|Members|Linked to|Actions", empty = state.groups().isEmpty(), otherwise = "The provider has sent no groups.", rows = @`
       @for(ScimGroups.Summary group : state.groups())
         <tr>
           <td>${group.name()}</td>
           <td>${group.members()}</td>
+          <td>${String.join(", ", group.linked())}</td>
           <td>
             @for(String address : group.linked())
               <div class="actions">
-                ${address}
-                @template.action(frame = frame, operation = ScimOperations.UnlinkGroup.class, submit = "Unlink",
+                @template.action(frame = frame, operation = ScimOperations.UnlinkGroup.class, submit = group.linked().size() == 1 ? "Unlink" : "Unlink " + address,
                     with = Map.of("tenant", tenant, "group", group.name(), "address", address), confirm = "Take the group's users off " + address + "?")
               </div>
             @endfor
@@ -50,7 +50,7 @@
       @template.action(frame = frame, operation = ScimOperations.LinkGroup.class, with = Map.of("tenant", tenant), submit = "Link", body = @`
         <div class="fields">
           @template.part.select(label = "Group", name = "group", options = state.groups().stream().map(ScimGroups.Summary::name).toList())
-          @template.part.field(label = "List or team mailbox", name = "address", hint = "The group's users become its members.")
+          @template.part.field(label = "List or team mailbox", name = "address")
         </div>
       `)
     @endif

@@ -18,7 +18,6 @@ import org.posthouse.mailsim.model.BrokenPromise;
 import org.posthouse.mailsim.model.BrokenPromise.Promise;
 import org.posthouse.mailsim.steps.StepKind.Turn;
 import org.posthouse.testkit.ImapClient;
-import org.posthouse.testkit.Pop3Client;
 import org.posthouse.testkit.SmtpClient;
 import org.posthouse.wire.HttpConnection;
 import org.posthouse.wire.JsonMappers;
@@ -71,9 +70,9 @@ final class ProvisioningSteps {
         scene.settle();
         scene.spread();
         Retrying.eventually("the provisioned user has mail and team", () -> check(acknowledged, true));
-        refused("an app password for IMAP opens POP3", () -> {
-            try (Pop3Client pop3 = Pop3Client.connect(port(110), TIMEOUT)) {
-                pop3.login("new@" + domain, password);
+        refused("an app password for IMAP works for SMTP", () -> {
+            try (SmtpClient smtp = SmtpClient.connect(SmtpClient.Protocol.SMTP, port(587), TIMEOUT)) {
+                smtp.login("new@" + domain, password);
             }
         });
         scene.operator.run("scim unlink Desk desk@" + domain + " --tenant " + tenant, "not linked");
