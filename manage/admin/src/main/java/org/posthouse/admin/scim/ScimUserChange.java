@@ -52,7 +52,7 @@ final class ScimUserChange {
             throw ScimError.invalid("neither userName nor emails has an address in your mail domains");
         }
         User user = known.isPresent() ? known.get() : createOrAdopt(has.getFirst());
-        if (!active(wanted) && (active(old) || user.enabled())) {
+        if (!active(wanted) && (active(old) || user.enabledButForLock())) {
             disable(user);
         } else if (active(wanted) && !active(old)) {
             commands.add(new Command.SetEnabled(user.address(), true));
@@ -140,7 +140,7 @@ final class ScimUserChange {
                     user.address() + " created this token, which would stop working; replace it first");
         }
         commands.add(new Command.SetEnabled(user.address(), false, user.receiveOnly()));
-        losesAddress |= user.enabled();
+        losesAddress |= user.enabledButForLock();
     }
 
     private void changeAddresses(String current, List<String> had, List<String> has) throws DeniedException {
