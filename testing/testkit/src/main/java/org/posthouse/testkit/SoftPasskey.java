@@ -15,7 +15,6 @@ import java.security.interfaces.ECPublicKey;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Map;
-import org.shredzone.acme4j.toolbox.JSON;
 
 /// A browser and an authenticator with one P-256 credential, whose answers a test can spoil.
 public final class SoftPasskey {
