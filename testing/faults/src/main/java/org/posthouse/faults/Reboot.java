@@ -28,8 +28,8 @@ public record Reboot(double seconds, double megabytes, int newReplicas) {
         long bytes = cluster.link(node).bytes();
         long begun = System.nanoTime();
         start.run();
-        ClusterStatus after = cluster.await(
-                "the cluster is safe", limit, status -> status.node(node).up() && status.online() && status.safe());
+        // One waiting command: a new JVM for each question would take the processors from the node.
+        ClusterStatus after = cluster.awaitSafe(limit);
         double seconds = (System.nanoTime() - begun) / 1e9;
         Set<String> known = replicas(before);
         long added =
