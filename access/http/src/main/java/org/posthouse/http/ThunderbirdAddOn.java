@@ -19,7 +19,8 @@ import org.posthouse.wire.JsonMappers;
 /// An add-on that tells Thunderbird of the OpenID provider. It is only a manifest. Its client is public, since every
 /// user can read it.
 public record ThunderbirdAddOn(OidcProvider provider, String clientId, String scopes) {
-    public static final String REDIRECT = "http://localhost";
+    /// Thunderbird adds the port on which it waits for the user's browser (RFC 8252 section 7.3).
+    public static final String REDIRECT = "http://127.0.0.1";
     private static final RegistryTable<Stored> TABLE = new RegistryTable<>("thunderbird-client", Stored.class);
 
     record Stored(String issuer, String clientId, String scopes) {}
@@ -67,6 +68,7 @@ public record ThunderbirdAddOn(OidcProvider provider, String clientId, String sc
                                 .toString())
                 .put("redirectionEndpoint", REDIRECT)
                 .put("usePKCE", true)
+                .put("useExternalBrowser", true)
                 .put("scopes", scopes)
                 .putArray("hostnames")
                 .add(host);
