@@ -187,7 +187,7 @@ class ReleasedTest {
 
     /// Samples of `write --all`, with their feature levels.
     @ParameterizedTest
-    @CsvSource({"48b1261b, 22", "d0f1b3e9, 23", "510e3655, 24"})
+    @CsvSource({"48b1261b, 22", "d0f1b3e9, 23", "510e3655, 24", "e4e38c6d, 25"})
     void aFullSampleOpensInPlaceAndContinuesItsBackup(String commit, int level) throws Exception {
         ClusterFolder folder = unpack(commit);
         FormatHold.write(folder.process("n1"), level);
@@ -211,7 +211,21 @@ class ReleasedTest {
     }
 
     @Test
-    void aSuspendedTenantKeepsItsLimitsAndResumes() throws Exception {
+    void aLockedUserKeepsTheHistoryThatAnUndoNeeds() throws Exception {
+ClusterFolder folder = unpack("e4e38c6d");
+var _ = start(folder);
+assertShown(folder, """
+                user ways vic@safe.example | Locked since
+                app-password list vic@safe.example | imap
+                second-factor list | safe.example
+                user activity vic@safe.example | stolen
+                """);
+assertThat(Typed.on(POSTHOUSE, folder.dir(), "user undo vic@safe.example --login 127.0.0.1 --since 2026-01-01 --yes").done())
+.contains("move back from Lair to INBOX", "Seen", "delete Lair", "stop sharing INBOX", "1 contact: delete");
+}
+
+@Test
+void aSuspendedTenantKeepsItsLimitsAndResumes() throws Exception {
         ClusterFolder folder = unpack("510e3655");
         var _ = start(folder);
         assertShown(folder, """
