@@ -13,6 +13,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.RestrictedRole;
 import org.posthouse.cluster.directory.Addresses;
+import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.http.DeniedException;
 import org.posthouse.http.Problem;
 import org.posthouse.link.LinkServices;
@@ -130,6 +131,20 @@ public record Authorization(Caller caller, Operation operation) {
             throw new DeniedException("only the command line may " + reach.get());
         }
         new CommandRules(caller, whole).require(command);
+    }
+
+    public static void requireScim(Caller caller) throws DeniedException {
+        if (caller.role() != Role.SCIM) {
+            throw new DeniedException("SCIM needs a token with the scope scim, of a tenant that is not suspended");
+        }
+    }
+
+    /// A provider may disable administrators too, or those who have left would keep their role.
+    public static void checkScimDisables(ClusterImage image, Caller caller, User user) throws DeniedException {
+        if (BearerTokens.actsFor(image, caller, user)) {
+            throw new DeniedException(
+                    user.address() + " created this token, which would stop working; replace it first");
+        }
     }
 
     /// Administrators' Sieve scripts are part of the cluster's configuration, even those of one domain.

@@ -17,11 +17,10 @@ final class ScimPatch {
     private static final int OPERATIONS_MAX = 1000;
 
     /// Standard attributes that providers send by default, and for which mail has no use.
-    private static final Set<String> IGNORED = Set.of(
-            ("id schemas meta nickname profileurl usertype preferredlanguage locale timezone ims photos addresses"
-                            + " groups entitlements roles x509certificates manager description middlename honorificprefix"
-                            + " honorificsuffix display")
-                    .split(" "));
+    private static final Set<String> IGNORED = Set.of("""
+            id schemas meta nickname profileurl usertype preferredlanguage locale timezone ims photos addresses groups
+            entitlements roles x509certificates manager description middlename honorificprefix honorificsuffix display
+            """.split("\\s+"));
 
     private final ScimAttribute kind;
     private final ObjectNode resource;

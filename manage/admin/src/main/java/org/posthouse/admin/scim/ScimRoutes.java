@@ -15,9 +15,8 @@ import java.util.regex.Pattern;
 import org.posthouse.admin.Access;
 import org.posthouse.admin.AccessGuard;
 import org.posthouse.admin.Api;
+import org.posthouse.admin.Authorization;
 import org.posthouse.admin.Caller;
-import org.posthouse.admin.Role;
-import org.posthouse.http.DeniedException;
 import org.posthouse.http.HttpServer;
 import org.posthouse.http.JsonBody;
 import org.posthouse.http.Problem;
@@ -51,9 +50,7 @@ public final class ScimRoutes implements HttpService {
         Optional<ObjectNode> body;
         try {
             Caller caller = Api.caller(new AccessGuard(access), request);
-            if (caller.role() != Role.SCIM) {
-                throw new DeniedException("SCIM needs a token with the scope scim, of a tenant that is not suspended");
-            }
+            Authorization.requireScim(caller);
             body = gate.serve(
                     new Requester(caller.name(), caller.client(), "admin"),
                     () -> false,

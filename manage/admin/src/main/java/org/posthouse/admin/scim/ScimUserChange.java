@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.posthouse.admin.BearerTokens;
+import org.posthouse.admin.Authorization;
 import org.posthouse.admin.Caller;
 import org.posthouse.admin.CommandRules;
 import org.posthouse.admin.Roles;
@@ -135,10 +135,7 @@ final class ScimUserChange {
     }
 
     private void disable(User user) throws DeniedException {
-        if (BearerTokens.actsFor(view.image(), caller, user)) {
-            throw new DeniedException(
-                    user.address() + " created this token, which would stop working; replace it first");
-        }
+        Authorization.checkScimDisables(view.image(), caller, user);
         commands.add(new Command.SetEnabled(user.address(), false, user.receiveOnly()));
         losesAddress |= user.enabledButForLock();
     }
