@@ -8,11 +8,11 @@
     @template.part.table(columns = "Login|Device|Address|Changes|Last|Actions", empty = history.logins().isEmpty(), otherwise = "No activity is on record.", rows = @`
       @for(var login : history.logins())
         <tr>
-          <td><a href="${Text.url(subject.url(""), "login", login.id())}">${login.id()}</a></td>
+          <td class="whole"><a href="${Text.url(subject.url(""), "login", login.id())}">${login.id()}</a></td>
           <td>${login.protocol()} <bdi class="muted">${login.device()}</bdi></td>
-          <td>${login.user().equals(subject.user().address()) ? login.address() : Text.address(login.user())}</td>
+          <td class="whole">${login.user().equals(subject.user().address()) ? login.address() : Text.address(login.user())}</td>
           <td>${login.countsInWords()}</td>
-          <td>${frame.time(login.lastSeconds() * 1000)}</td>
+          <td class="whole">${frame.time(login.lastSeconds() * 1000)}</td>
           <td><a class="button quiet" href="${Text.url(Text.url(subject.url("/undo"), "login", login.id()), "since", ActivityPages.field(login.firstSeconds(), zone))}">Undo…</a></td>
         </tr>
       @endfor
@@ -23,8 +23,8 @@
       @for(var change : history.changes())
         <tr>
           <td><bdi>${change.text()}</bdi></td>
-          <td>${change.login()}</td>
-          <td>${frame.time(change.seconds() * 1000)}</td>
+          <td class="whole">${change.login()}</td>
+          <td class="whole">${frame.time(change.seconds() * 1000)}</td>
         </tr>
       @endfor
     `)

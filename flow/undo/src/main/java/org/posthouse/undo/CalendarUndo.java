@@ -71,7 +71,7 @@ final class CalendarUndo {
             String noun = ActivityText.noun(ITEM, item.key);
             if (wanted.isPresent() && collections.find(id(item)).isEmpty() && !returning.contains(id(item).key())) {
                 conflicts.add(
-                        noun, "not restored, because somebody else has deleted its collection" + place(item), title);
+                        noun, "not restored, because another login has deleted its collection" + place(item), title);
             } else if (wanted.flatMap(old -> namesake(item, old))
                     .filter(key -> !due.contains(key))
                     .isPresent()) {
@@ -96,7 +96,7 @@ final class CalendarUndo {
                     && (filled.contains(id(each)) || !going.containsAll(itemKeys(each)))) {
                 conflicts.add(
                         ActivityText.noun(COLLECTION, each.key),
-                        "stays, because somebody else has used it" + place(each));
+                        "stays, because another login has used it" + place(each));
             } else {
                 RecordTrails.describe(each, changes, conflicts, place(each), Optional::empty);
             }

@@ -172,7 +172,7 @@ final class FolderUndo {
             } else if (folder.spots != null && spots.get(folder).wanted() == null) {
                 conflicts.add(NOUN, name + " stays, because other mail or folders belong in it");
             } else if (folder.spots != null && spots.get(folder).inConflict()) {
-                conflicts.add(NOUN, name + " was renamed since by somebody else");
+                conflicts.add(NOUN, name + " was renamed since by another login");
             }
             if (folder.annotated) {
                 conflicts.add(NOUN, name + " keeps the metadata that the login has set");

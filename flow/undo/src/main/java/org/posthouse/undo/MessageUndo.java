@@ -49,10 +49,10 @@ final class MessageUndo {
     private record Conflict(long folder, Why why) {}
 
     private enum Why {
-        MOVED("moved since by somebody else, who put it in %s"),
-        DELETED("deleted since by somebody else, from %s; 'undelete' may have it"),
+        MOVED("moved since by another login, to %s"),
+        DELETED("deleted since, from %s; 'undelete' may have it"),
         LOST("taken out of %s and not kept: moved to another account, overwritten as a draft, or purged"),
-        USED("left in %s, because somebody else has flagged or answered it"),
+        USED("left in %s, because another login has flagged or answered it"),
         ONLY_COPY("left in %s, because it may be the only copy of mail that the login took from elsewhere");
 
         final String text;

@@ -108,7 +108,7 @@ final class RecordTrails {
         String noun = ActivityText.noun(record.kind, record.key);
         Trail<Long> trail = record.trail();
         if (trail.inConflict()) {
-            conflicts.add(noun, "changed since by somebody else, and may still hold the login's change" + place, title);
+            conflicts.add(noun, "changed again since, and may still hold the login's change" + place, title);
         }
         if (trail.needsUndo()) {
             changes.add(

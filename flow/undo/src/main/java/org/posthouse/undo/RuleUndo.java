@@ -40,7 +40,7 @@ record RuleUndo(OwnedAccount account, RecordTrails records, VersionedKind<?> ide
                     .map(text -> " (" + text + ")")
                     .orElse("");
             if ("".equals(sources.get(id)) && (name.isPresent() || id.equals(active))) {
-                conflicts.add("script", "stays, because somebody else has renamed or activated it" + place);
+                conflicts.add("script", "stays, because another login has renamed or activated it" + place);
             } else {
                 RecordTrails.describe(script, changes, conflicts, place, Optional::empty);
             }

@@ -53,7 +53,7 @@ class MailUndoTest extends AccountFixture {
             flag("Trash", "2", ADD, "\\Seen");
             move("Trash", "2", "Work");
         });
-        assertThat(undo(intruder)).containsExactly("1 message: moved since by somebody else, who put it in Work [b]");
+        assertThat(undo(intruder)).containsExactly("1 message: moved since by another login, to Work [b]");
         assertThat(mail()).containsExactly("INBOX: a\\Flagged new", "Trash:", "Work: b\\Seen w");
     }
 

@@ -170,10 +170,7 @@ public final class ActionCodec {
             case Action.Purge purge -> DeletionActions.encode(purge, asked.octet(PURGE));
             case Create create ->
                 asked.octet(CREATE).text(create.user()).text(create.name()).text(create.specialUse());
-            case Delete delete ->
-                asked.octet(delete.onlyIfEmpty() ? DELETE_IF_EMPTY : DELETE)
-                        .text(delete.user())
-                        .text(delete.name());
+            case Delete delete -> delete(delete, asked);
             case Rename rename ->
                 asked.octet(RENAME).text(rename.user()).text(rename.from()).text(rename.to());
             case Subscribe to ->
@@ -196,6 +193,12 @@ public final class ActionCodec {
             case HandOver over -> handOver(over, asked.octet(HAND_OVER));
             case Forget forget -> uuid(asked.octet(FORGET), forget.session());
         }
+    }
+
+    private static void delete(Delete delete, ByteWriter asked) {
+        asked.octet(delete.onlyIfEmpty() ? DELETE_IF_EMPTY : DELETE)
+                .text(delete.user())
+                .text(delete.name());
     }
 
     private static void dropUrlKeys(DropUrlKeys drop, ByteWriter asked) {

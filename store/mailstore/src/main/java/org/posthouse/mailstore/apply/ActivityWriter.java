@@ -43,7 +43,10 @@ record ActivityWriter(Work work) {
             bytes += insert(table, ActivityLog.TEXTS.putting(key, formerText));
         }
         put(table, ActivityLog.END.putting("", new ActivityLog.End(number, end.offset() + bytes)));
-        put(ActivityLog.USERS_TABLE, ActivityLog.USERS.putting(owner, work.seconds() / ActivityLog.DAY_SECONDS));
+        long day = work.seconds() / ActivityLog.DAY_SECONDS;
+        if (stored.isEmpty() || end.number() / ActivityLog.number(ActivityLog.DAY_SECONDS) != day) {
+            put(ActivityLog.USERS_TABLE, ActivityLog.USERS.putting(owner, day));
+        }
     }
 
     /// What administrators do is in the audit log, and is not for a user to see or undo.
