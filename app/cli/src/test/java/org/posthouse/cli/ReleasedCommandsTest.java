@@ -18,7 +18,7 @@ class ReleasedCommandsTest {
     @ParameterizedTest
     @ValueSource(strings = {"05828d2", "7082c4de", "48b1261b"})
     void commandsAndOptionsAreStillThere(String commit) throws IOException {
-        for (String line : Files.readAllLines(ReleasedTest.RELEASED.resolve(commit + ".commands"))) {
+        for (String line : Files.readAllLines(ReleasedFixture.RELEASED.resolve(commit + ".commands"))) {
             String[] parts = line.split(":", -1);
             CommandLine command = POSTHOUSE;
             for (String word : parts[0].split(" ")) {

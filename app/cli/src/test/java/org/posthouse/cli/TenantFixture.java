@@ -66,7 +66,8 @@ abstract class TenantFixture {
     void start(@TempDir Path temporary) throws Exception {
         folder = temporary;
         base = FreePorts.base(
-                List.of("127.0.0.1", "127.0.0.11"), List.of(25, 119, 143, 443, 465, 563, 587, 800, 801, 993));
+                List.of("127.0.0.1", "127.0.0.11"),
+                List.of(25, 110, 119, 143, 190, 443, 465, 563, 587, 800, 801, 993, 995));
         cluster = ClusterFolder.create(
                 folder.resolve("data"), new SampleCluster("sample", UUID.randomUUID(), 0, base, 1, 1, 1, 1, List.of()));
         node = NodeProcess.start(cluster.node("n1"));

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.util.ArrayDeque;
@@ -40,7 +42,9 @@ import org.posthouse.operations.catalog.OperationCatalog;
 import org.posthouse.testkit.DavTexts;
 import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.NntpClient;
+import org.posthouse.testkit.Pop3Client;
 import org.posthouse.testkit.RefusedException;
+import org.posthouse.testkit.SieveClient;
 import org.posthouse.testkit.Wait;
 import org.posthouse.wire.JsonMappers;
 
@@ -94,6 +98,8 @@ class TenantWallsTest extends TenantFixture {
                 "folder grant zebra.example/Zebra-News " + ANN + " owner",
                 "role grant " + ANN + " tenant --tenant acme",
                 "role grant " + ZED + " tenant --tenant zebra");
+        Files.writeString(folder.resolve("zebra.sieve"), "keep;");
+        type("sieve put " + ZED + " ~/zebra.sieve");
         receive(ZED, "zebra secret");
         receive(ZED, "zebra jackpot");
         try (ImapClient imap = imap(ZED);
@@ -335,6 +341,35 @@ class TenantWallsTest extends TenantFixture {
                     .isInstanceOf(RefusedException.class);
             var _ = imap.command("CREATE Shared/acme.example");
             assertThat(text(imap.command("LIST \"\" *"))).contains("Public/acme.example", "Shared/acme.example");
+        }
+    }
+
+    @Test
+    @Order(1)
+    void pop3AndManageSieveServeOnlyTheUserWhoLoggedIn() throws IOException {
+        type("resource create vs1/pop3 --type pop3 --online");
+        var scripts = atFrontEnd(190);
+        Wait.until("the ports", () -> listens(atFrontEnd(110)) && listens(scripts));
+        String asZed = Base64.getEncoder()
+                .encodeToString(String.join("\0", ZED, ANN, PASSWORD).getBytes(UTF_8));
+        try (Pop3Client pop3 = Pop3Client.connect(atFrontEnd(110), Wait.PATIENCE);
+                SieveClient sieve = new SieveClient(scripts, Wait.PATIENCE)) {
+            assertThat(pop3.command("AUTH PLAIN " + asZed)).startsWith("-ERR");
+            pop3.login(ANN, PASSWORD);
+            assertThat(pop3.uidls()).hasSize((int) inbox(ANN));
+            assertThat(sieve.reply()).doesNotContainIgnoringCase("zebra");
+            assertThat(sieve.command("AUTHENTICATE \"PLAIN\" \"" + asZed + "\""))
+                    .startsWith("NO");
+            var _ = sieve.ok(SieveClient.authenticate(ANN, PASSWORD));
+            assertThat(sieve.ok("CAPABILITY") + sieve.ok("LISTSCRIPTS")).doesNotContainIgnoringCase("zebra");
+        }
+    }
+
+    private static boolean listens(InetSocketAddress port) {
+        try (var _ = new Socket(port.getAddress(), port.getPort())) {
+            return true;
+        } catch (IOException _) {
+            return false;
         }
     }
 

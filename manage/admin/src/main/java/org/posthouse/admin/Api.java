@@ -100,8 +100,14 @@ public final class Api implements HttpService {
         return caller(guard, request);
     }
 
-    /// Returns whose token a request has.
-    public static Caller caller(Guard guard, ServerRequest request) throws IOException {
+    /// Returns whose token a request has, if it is one for SCIM.
+    public static Caller scimCaller(Guard guard, ServerRequest request) throws IOException {
+        Caller caller = caller(guard, request);
+        Authorization.requireScim(caller);
+        return caller;
+    }
+
+    private static Caller caller(Guard guard, ServerRequest request) throws IOException {
         String[] words = request.headers()
                 .first(HeaderNames.AUTHORIZATION)
                 .orElse("")

@@ -15,7 +15,6 @@ import java.util.regex.Pattern;
 import org.posthouse.admin.Access;
 import org.posthouse.admin.AccessGuard;
 import org.posthouse.admin.Api;
-import org.posthouse.admin.Authorization;
 import org.posthouse.admin.Caller;
 import org.posthouse.http.HttpServer;
 import org.posthouse.http.JsonBody;
@@ -49,8 +48,7 @@ public final class ScimRoutes implements HttpService {
     private void serve(ServerRequest request, ServerResponse response) {
         Optional<ObjectNode> body;
         try {
-            Caller caller = Api.caller(new AccessGuard(access), request);
-            Authorization.requireScim(caller);
+            Caller caller = Api.scimCaller(new AccessGuard(access), request);
             body = gate.serve(
                     new Requester(caller.name(), caller.client(), "admin"),
                     () -> false,
