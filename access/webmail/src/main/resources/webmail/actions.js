@@ -1,4 +1,5 @@
 // What one does to conversations: move, delete, mark. Each takes what `choose` of selection.js gives.
+import {openInstead, stepOff} from './cursor.js';
 import {confirmed} from './dialogs.js';
 import {h, toast} from './dom.js';
 import {chooseFolder, removal} from './folder-dialogs.js';
@@ -8,11 +9,10 @@ import {keywordPath} from './keywords.js';
 import {refresh} from './push.js';
 import {go} from './route.js';
 import {choose, selectedThreads} from './selection.js';
-import {changed, selected, update, view} from './threads.js';
+import {changed, listKey, selected, update, view} from './threads.js';
 import {transfer} from './transfer.js';
+import {offerUndo} from './undo.js';
 import {t} from './words.js';
-
-let lastUndo = null;
 
 /** Shows the progress of work that takes more than one request. The page asks before it is closed meanwhile. */
 async function withProgress(total, work) {
@@ -47,10 +47,16 @@ const setKeyword = (accountId, emails, keyword, on) => change(accountId, emails
 const everyEmail = ({threads}) => threads.flatMap(thread => thread.all);
 const lastEmails = ({threads}) => threads.map(thread => thread.here.at(-1));
 
-function leave({threads}) {
+const isOpen = ({threads}) => threads.some(({id}) => id === view.open);
+
+function deselect({threads}) {
   threads.forEach(({id}) => selected.delete(id));
-  if (threads.some(({id}) => id === view.open)) go({thread: ''});
   changed();
+}
+
+function leave(chosen) {
+  stepOff(chosen.threads.map(({id}) => id));
+  deselect(chosen);
 }
 
 export const markSeen = emails => setKeyword(view.accountId, emails, '$seen', true);
@@ -58,7 +64,8 @@ export const markSeen = emails => setKeyword(view.accountId, emails, '$seen', tr
 export const markRead = chosen => setKeyword(chosen.accountId, everyEmail(chosen), '$seen', true);
 
 export function markUnread(chosen) {
-  leave(chosen);
+  if (isOpen(chosen)) go({thread: ''});
+  deselect(chosen);
   return setKeyword(chosen.accountId, lastEmails(chosen), '$seen', false);
 }
 
@@ -85,8 +92,8 @@ function movable({accountId, folder, threads}, target) {
 
 const sourcesOf = (email, folder) => folder ? [folder.id] : Object.keys(email.mailboxIds);
 
-const sayMoved = ({threads}, target) => toast(t('moved', {count: threads.length, folder: target.label}),
-  {action: h('button', {'data-command': 'undo'}, t('undo'))});
+const sayMoved = ({threads}, emails, target, revert) =>
+  offerUndo(t('moved', {count: threads.length, folder: target.label}), emails.map(({id}) => id), revert);
 
 async function moveTo(chosen, target) {
   const {accountId, folder} = chosen;
@@ -104,11 +111,17 @@ async function moveTo(chosen, target) {
     const [property, key] = path.split('/');
     return [path, emails[i][property][key] ?? null];
   }))]);
+  const [wasOpen, list] = [isOpen(chosen) && view.open, listKey()];
   leave(chosen);
   const moving = change(accountId, patches);
-  lastUndo = () => moving.then(() => change(accountId, before));
+  const successor = view.open;
   if (patches.length > batchSize()) await moving;
-  sayMoved(chosen, target);
+  sayMoved(chosen, emails, target, async () => {
+    await moving;
+    const reverting = change(accountId, before);
+    if (wasOpen && view.open === successor && list === listKey()) openInstead(wasOpen);
+    await reverting;
+  });
   await moving;
 }
 
@@ -117,17 +130,9 @@ async function moveToAccount(chosen, emails, target) {
   const transfers = emails.map(email => ({id: email.id, into: [target.id], leave: sourcesOf(email, chosen.folder)}));
   const back = [];
   leave(chosen);
-  lastUndo = null;
   await withProgress(emails.length, () => transfer(...both, transfers, back)).finally(() => refresh(both));
-  lastUndo = () => withProgress(back.length, () => transfer(...both.toReversed(), back)).finally(() => refresh(both));
-  sayMoved(chosen, target);
-}
-
-export async function undo() {
-  const undoing = lastUndo?.();
-  lastUndo = null;
-  if (undoing) toast(t('undone'));
-  await undoing;
+  sayMoved(chosen, emails, target,
+    () => withProgress(back.length, () => transfer(...both.toReversed(), back)).finally(() => refresh(both)));
 }
 
 async function copyTo(accountId, emails, target) {

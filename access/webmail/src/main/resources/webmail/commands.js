@@ -1,7 +1,8 @@
 // Everything that a button (data-command) or a key can ask for.
-import {flag, markRead, markUnread, move, moveToRole, remove, undo} from './actions.js';
+import {flag, markRead, markUnread, move, moveToRole, remove} from './actions.js';
 import {answer, editDraft, write} from './answers.js';
 import {closeComposer} from './composer.js';
+import {focusedThread, step} from './cursor.js';
 import {editFolder, folderMenu} from './folder-dialogs.js';
 import {signOut} from './jmap.js';
 import {showShortcuts} from './keys.js';
@@ -10,12 +11,10 @@ import {selectionMenu, setOrder, viewMenu} from './list-menus.js';
 import {messageMenu} from './message-menu.js';
 import {stopNotices} from './notices.js';
 import {SEARCH_KEYS, go, route, searching} from './route.js';
-import {focusRow} from './rows.js';
 import {searchBox} from './search.js';
 import {choose, selectAll, selectNone, selectedThreads, tick} from './selection.js';
-import {emailsHere, emailsOf, selected, shownRows, view} from './threads.js';
-
-const focusedThread = () => document.activeElement.closest('.row')?.dataset.thread;
+import {emailsHere, emailsOf, selected, view} from './threads.js';
+import {undo} from './undo.js';
 
 /** The conversation that the button is in, else the selected ones, else the one with the focus or the open one. */
 const onThreads = act => async source => {
@@ -31,16 +30,6 @@ const onEmail = act => source => {
     ?? emailsOf(view.open).findLast(email => !email.keywords.$draft)?.id;
   return id && act(id);
 };
-
-/** Goes to the next or previous row, and opens it if a conversation is open. */
-function step(by) {
-  const ids = shownRows().map(row => row.threadId);
-  const at = ids.indexOf(view.open ?? focusedThread());
-  const next = ids[at < 0 ? 0 : at + by];
-  if (!next) return;
-  focusRow(next);
-  if (view.open) go({thread: next}, {replace: true});
-}
 
 const endSearch = () => go(Object.fromEntries([...SEARCH_KEYS, 'within', 'thread'].map(key => [key, ''])));
 

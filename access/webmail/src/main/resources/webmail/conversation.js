@@ -6,8 +6,9 @@ import {avatar, blank, commandButton, fill, h, icon, iconButton, nameOf} from '.
 import {folderById} from './folders.js';
 import {ownAccount} from './jmap.js';
 import {actionButtons, isMe} from './list.js';
-import {SENT_BY, headerList, loadMessage, messageBody} from './message.js';
+import {SENT_BY, headerList, messageBody} from './message.js';
 import {printConversation, startPrinting} from './print.js';
+import {readAhead, takeMessage} from './read-ahead.js';
 import {isScheduled, scheduledNotice} from './scheduled.js';
 import {isNewSubject} from './subjects.js';
 import {emailsOf, knowsThread, threadEvents, view} from './threads.js';
@@ -68,7 +69,7 @@ function message(listed, unfolded) {
     if (!open || content.ariaBusy || content.hasChildNodes()) return;
     content.ariaBusy = 'true';
     try {
-      const email = await loadMessage(accountId, listed.id);
+      const email = await takeMessage(accountId, listed.id);
       const notice = scheduled ? [await scheduledNotice(listed.id, editDraft)] : [];
       content.replaceChildren(details(email, sentBy(email, listed)), ...notice, await messageBody(email));
       article.toggleAttribute('data-reply-all', hasOtherRecipients(email));
@@ -140,6 +141,7 @@ function conversation(pane, threadId) {
 export function startReading(pane) {
   let shown;
   let draw;
+  const whenIdle = () => pane.querySelector('.content[aria-busy]') || readAhead();
   const follow = () => {
     if (shown !== view.open) {
       const left = shown;
@@ -150,7 +152,10 @@ export function startReading(pane) {
       if (!shown && left && hadFocus) document.querySelector(`.row > a[data-key="${CSS.escape(left)}"]`)?.focus();
     }
     draw?.();
+    whenIdle();
   };
+  // Later, so that the open message has taken its frame.
+  pane.addEventListener('loaded', () => setTimeout(whenIdle));
   startPrinting();
   threadEvents.addEventListener('change', follow);
   follow();

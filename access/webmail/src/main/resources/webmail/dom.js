@@ -77,12 +77,15 @@ export function avatar(person) {
   return h(`span.avatar.hue${hue}`, {'aria-hidden': 'true', 'data-initials': initials});
 }
 
-const toasts = document.body.appendChild(h('div.toasts', {role: 'status'}));
+const toasts = document.body.appendChild(h('div.toasts', {role: 'status', 'aria-atomic': 'false'}));
 
-/** Says what happened, for a while; the next toast replaces it. */
+/** Says what happened, for a while; the next toast replaces it, unless its action is a button such as Undo. */
 export function toast(text, {action, failed, millis} = {}) {
-  const shown = h('div.toast', {class: failed && 'failed'}, h('span', text), action);
-  toasts.replaceChildren(shown);
+  const offers = action instanceof HTMLButtonElement;
+  const shown = h('div.toast', {class: [failed && 'failed', offers && 'offer']}, h('span', text), action);
+  if (offers) action.addEventListener('click', () => shown.remove());
+  toasts.querySelector('.toast:not(.offer)')?.remove();
+  toasts.append(shown);
   const leave = () => shown.matches(':hover, :focus-within') ? setTimeout(leave, 2000) : shown.remove();
   setTimeout(leave, millis ?? (action || failed ? 10_000 : 4000));
   return shown;

@@ -3,6 +3,7 @@
 import {h, icon} from './dom.js';
 import {served} from './jmap.js';
 import {listenForKeys} from './keys.js';
+import {placeFor, spareFrame} from './spare-frames.js';
 import {t} from './words.js';
 
 const TRIES = 5;
@@ -92,8 +93,27 @@ function drawnParts(inner) {
   return drawn;
 }
 
+/** @param {{accountId: string, id: string}} email */
+function addressOf(email) {
+  const theme = document.documentElement.dataset.theme || (darkSystem.matches ? 'dark' : 'light');
+  return `${served('/jmap/html/{accountId}/{id}', email)}?theme=${theme}`;
+}
+
 /**
- * The frame with its notices. Same origin lets this page measure it; without scripts it can do nothing.
+ * Same origin lets this page measure the frame; without scripts it can do nothing.
+ * @param {{accountId: string, id: string}} email
+ * @returns {HTMLIFrameElement}
+ */
+export const frameFor = email => h('iframe.mail', {
+  sandbox: 'allow-same-origin allow-popups allow-popups-to-escape-sandbox',
+  referrerpolicy: 'no-referrer',
+  title: t('messageText'),
+  'aria-busy': 'true',
+  src: addressOf(email),
+});
+
+/**
+ * The frame with its notices.
  * @param {{accountId: string, id: string}} email
  * @param {FrameEvents} on
  */
@@ -101,13 +121,14 @@ export function htmlFrame(email, on) {
   let images = false;
   let tries = 0;
   let width = 0;
+  const spare = spareFrame(addressOf(email));
+  const frame = spare ?? frameFor(email);
   const load = () => {
-    const theme = document.documentElement.dataset.theme || (darkSystem.matches ? 'dark' : 'light');
     frame.ariaBusy = 'true';
-    frame.src = `${served('/jmap/html/{accountId}/{id}', email)}?theme=${theme}${images ? '&images=1' : ''}`;
+    frame.src = `${addressOf(email)}${images ? '&images=1' : ''}`;
   };
   const refit = () => {
-    if (!frame.ariaBusy && fit(frame)) on.drawn(drawnParts(frame.contentDocument));
+    if (!frame.ariaBusy && frame.contentDocument && fit(frame)) on.drawn(drawnParts(frame.contentDocument));
   };
   const blocked = h('div.notice', {hidden: true}, icon('image'), h('span', t('imagesBlocked')), h('button', {
     onclick() {
@@ -131,22 +152,19 @@ export function htmlFrame(email, on) {
     refit();
   }
 
-  const frame = h('iframe.mail', {
-    sandbox: 'allow-same-origin allow-popups allow-popups-to-escape-sandbox',
-    referrerpolicy: 'no-referrer',
-    title: t('messageText'),
-    ontheme: load,
-    onload() {
-      if (frame.contentDocument?.documentElement.dataset.mail === 'clean') return loaded(frame.contentDocument);
-      if (++tries < TRIES) return setTimeout(load, 500 * tries);
-      frame.replaceWith(h('p.problem', t('error.unanswered')));
-      on.drawn(new Set());
-    },
-  });
-  load();
+  function arrived() {
+    if (!document.contains(frame)) return;
+    if (frame.contentDocument?.documentElement.dataset.mail === 'clean') return loaded(frame.contentDocument);
+    if (++tries < TRIES) return setTimeout(load, 500 * tries);
+    frame.replaceWith(h('p.problem', t('error.unanswered')));
+    on.drawn(new Set());
+  }
+
+  frame.addEventListener('theme', load);
+  frame.addEventListener('load', arrived);
   new ResizeObserver(() => {
     if (width !== frame.clientWidth) requestAnimationFrame(refit);
     width = frame.clientWidth;
   }).observe(frame);
-  return [blocked, frame, cut];
+  return [blocked, spare ? placeFor(spare, arrived) : frame, cut];
 }

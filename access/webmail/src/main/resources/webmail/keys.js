@@ -8,8 +8,8 @@ import {t} from './words.js';
 // By the heading in the sheet: a command, its words, and its keys.
 const SHORTCUTS = [
   [t('keys.moving'), [
-    ['next', t('keys.next'), 'j'],
-    ['previous', t('keys.previous'), 'k'],
+    ['next', t('keys.next'), 'j', 'ArrowDown'],
+    ['previous', t('keys.previous'), 'k', 'ArrowUp'],
     ['open', t('keys.open'), 'o'],
     ['back', t('back'), 'u', 'Escape'],
     ['search', t('search'), '/'],
@@ -37,7 +37,7 @@ const SHORTCUTS = [
   ]],
 ];
 
-const CAPS = {Escape: 'Esc', Delete: 'Del', I: '⇧ I', U: '⇧ U'};
+const CAPS = {Escape: 'Esc', Delete: 'Del', I: '⇧ I', U: '⇧ U', ArrowDown: '↓', ArrowUp: '↑'};
 
 const shownShortcuts = () =>
   sectionShortcuts().length ? [[t(`section.${route().section}`), sectionShortcuts()]] : SHORTCUTS;
@@ -51,6 +51,9 @@ const commands = new Map(SHORTCUTS.flatMap(([, entries]) => entries)
 
 let runCommand;
 
+/** In an open conversation, the arrows scroll. */
+const arrowsStep = ({target}) => !route().thread || target.closest?.('.list');
+
 function onKey(event) {
   const command = commands.get(event.key);
   const busy = event.target.closest?.('input:not([type=checkbox]), textarea, select, [contenteditable], .composer')
@@ -63,10 +66,11 @@ function onKey(event) {
     return void own[0]();
   }
   if (event.key === 'Escape' && document.querySelector('.app.drawer')) return void runCommand('drawer');
-  if (!command) return;
+  if (!command || event.key.startsWith('Arrow') && !arrowsStep(event)) return;
   if ((route().page || route().section) && command !== 'help' && command !== 'write') return;
   event.preventDefault();
-  runCommand(command);
+  // A key that is held down must not delete one conversation after the other.
+  if (!event.repeat || command === 'next' || command === 'previous') runCommand(command);
 }
 
 /** Keys that are pressed in a frame do not reach the page, so a message's document needs a listener of its own. */

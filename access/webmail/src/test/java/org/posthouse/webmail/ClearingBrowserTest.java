@@ -1,0 +1,92 @@
+package org.posthouse.webmail;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+/// Working through the inbox: what opens next, the arrow keys, and Undo.
+class ClearingBrowserTest {
+    private final FilledInbox inbox = new FilledInbox();
+
+    private MailTab open(int count) throws IOException {
+        for (int n = count; n > 0; n--) {
+            inbox.add("Note " + n, "<p>Text " + n + "</p>");
+        }
+        return inbox.open();
+    }
+
+    private static void press(MailTab tab, String key, int opened) {
+        tab.page.keyboard().press(key);
+        assertThat(tab.page.locator(".thread h1")).hasText("Note " + opened);
+        assertThat(tab.page.frameLocator(".thread iframe:not([aria-busy])").locator("p"))
+                .hasText("Text " + opened);
+    }
+
+    @Test
+    void theNextOpensAndEachMoveCanBeUndone() throws IOException {
+        try (MailTab tab = open(5)) {
+            tab.openConversation("Note 3");
+            press(tab, "e", 4);
+            press(tab, "Delete", 5);
+            tab.withText(".toast", "Archive").locator("button").click();
+            assertThat(tab.row("Note 3")).isVisible();
+            inbox.awaitIn("trash", 1);
+            press(tab, "e", 3);
+            tab.inspect("undo-twice");
+            press(tab, "z", 5);
+            press(tab, "z", 4);
+            assertThat(tab.page.locator(".row")).hasCount(5);
+            inbox.awaitIn("inbox", 5);
+
+            tab.openConversation("Note 2");
+            press(tab, "ArrowUp", 1);
+            press(tab, "ArrowDown", 2);
+            tab.page.keyboard().press("Escape");
+            assertThat(tab.page.locator(".thread")).hasCount(0);
+            tab.page.keyboard().down("e");
+            assertThat(tab.row("Note 3").locator("> a")).isFocused();
+            tab.page.keyboard().down("e");
+            tab.page.keyboard().up("e");
+            tab.page.keyboard().press("ArrowDown");
+            press(tab, "Enter", 4);
+            tab.page.keyboard().type("eeee");
+            inbox.awaitIn("archive", 5);
+            assertThat(tab.page.locator(".thread")).hasCount(0);
+        }
+    }
+
+    @Test
+    void theNextShowsWithoutTheServerAndIsUnreadUntilThen() throws IOException {
+        try (MailTab tab = open(3)) {
+            tab.openConversation("Note 1");
+            press(tab, "e", 2);
+            tab.page.waitForCondition(() -> tab.page.frames().stream()
+                    .anyMatch(frame -> frame.url().contains("/jmap/html/")
+                            && frame.getByText("Text 3").count() > 0));
+            inbox.awaitMatches("{'notKeyword':'$seen'}", 1);
+            tab.page.route("**/jmap/**", _ -> {});
+            press(tab, "e", 3);
+            assertThat(tab.page.locator(".thread iframe")).isVisible();
+            tab.page.frameLocator(".thread iframe").locator("p").click();
+            tab.page.keyboard().press("s");
+            assertThat(tab.row("Note 3").locator("[aria-pressed=true]")).hasCount(1);
+        }
+    }
+
+    @Test
+    void archivingLeavesTheUndoOfSending() throws IOException {
+        try (MailTab tab = open(2)) {
+            tab.page.evaluate("localStorage.setItem('posthouse.mail.undo', '600')");
+            tab.openConversation("Note 1");
+            tab.button("Reply").click();
+            tab.page.locator(".composer .formatted").pressSequentially("Too hasty");
+            tab.button("Send").click();
+            tab.button("Undo").waitFor();
+            tab.button("Archive").click();
+            assertThat(tab.page.locator(".toast.moved")).isVisible();
+            tab.page.locator(".toast:not(.moved) button").click();
+            assertThat(tab.page.locator(".composer")).containsText("Too hasty");
+        }
+    }
+}
