@@ -1,9 +1,11 @@
 // @ts-check
 // HTML mail is never put into this page: the server cleans it, and it shows in a frame that runs no scripts.
 import {h, icon} from './dom.js';
+import {foldHistory} from './history.js';
 import {served} from './jmap.js';
 import {listenForKeys} from './keys.js';
 import {placeFor, spareFrame} from './spare-frames.js';
+import {isForward} from './subjects.js';
 import {t} from './words.js';
 
 const TRIES = 5;
@@ -88,7 +90,8 @@ function drawnParts(inner) {
   const drawn = new Set([...inner.documentElement.outerHTML.matchAll(PART_ADDRESS)].map(found => found[1]));
   const pictures = [...inner.images];
   pictures.forEach(picture => drawn.delete(partShownBy(picture.src)));
-  pictures.filter(picture => picture.naturalWidth && picture.offsetWidth && picture.offsetHeight)
+  pictures.filter(picture => picture.naturalWidth
+    && (picture.offsetWidth && picture.offsetHeight || picture.closest('details[data-history]:not([open])')))
     .forEach(picture => drawn.add(partShownBy(picture.src)));
   return drawn;
 }
@@ -101,7 +104,7 @@ function addressOf(email) {
 
 /**
  * Same origin lets this page measure the frame; without scripts it can do nothing.
- * @param {{accountId: string, id: string}} email
+ * @param {{accountId: string, id: string, subject?: ?string}} email
  * @returns {HTMLIFrameElement}
  */
 export const frameFor = email => h('iframe.mail', {
@@ -109,6 +112,8 @@ export const frameFor = email => h('iframe.mail', {
   referrerpolicy: 'no-referrer',
   title: t('messageText'),
   'aria-busy': 'true',
+  // What a forward quotes is the point of it.
+  'data-history': !isForward(email.subject) && t('quotedText'),
   src: addressOf(email),
 });
 
@@ -145,6 +150,7 @@ export function htmlFrame(email, on) {
     cut.hidden = dataset.cut !== 'true';
     frame.dataset.paper = dataset.paper;
     frame.ariaBusy = null;
+    foldHistory(frame);
     listenForKeys(inner);
     inner.addEventListener('toggle', refit, true);
     inner.addEventListener('click', on.click);

@@ -9,6 +9,7 @@ import {eventCard} from './invitation.js';
 import {Refusal, call, request, served} from './jmap.js';
 import {fromOlderOwner} from './older-owner.js';
 import {plainText} from './plain-text.js';
+import {isForward} from './subjects.js';
 import {unsubscribeNotice} from './unsubscribe.js';
 import {longDate, t} from './words.js';
 
@@ -147,7 +148,8 @@ export async function messageBody(email) {
     view.unsubscribe && !email.isAttached && unsubscribeNotice(email, view.unsubscribe),
     view.event && await eventCard(email, view.event),
     view.isHtml ? htmlFrame(email, {drawn, click})
-      : view.text?.trim() && h('div', {onclick: click}, plainText(view.text, view.links ?? [])),
+      : view.text?.trim()
+        && h('div', {onclick: click}, plainText(view.text, view.links ?? [], isForward(email.subject))),
     view.cut && h('div.notice.cut', t('truncated')),
     tiles,
     messages.map((file, i) => attachedMessage(accountId, file, !email.isAttached && i < UNFOLDED_ATTACHED_MAX)));

@@ -1,6 +1,7 @@
 // @ts-check
 // Shows a plain text message. The server has joined flowed lines and found the links.
 import {h} from './dom.js';
+import {historyStart} from './history.js';
 import {blocksOf} from './text-blocks.js';
 import {t} from './words.js';
 
@@ -10,8 +11,9 @@ import {t} from './words.js';
 /**
  * @param {string} text
  * @param {Link[]} links in order; none spans two lines
+ * @param {boolean} [forwarded] then nothing is folded
  */
-export function plainText(text, links) {
+export function plainText(text, links, forwarded) {
   let nextLink = 0;
 
   /** @param {import('./text-blocks.js').Line[]} lines */
@@ -37,10 +39,12 @@ export function plainText(text, links) {
     : h('div.lines', {class: block.kind === 'table' && 'columns'}, linked(block.lines));
 
   // A quotation that ends the message is folded away, with the "Ann wrote:" above it.
-  const blocks = blocksOf(text);
-  const folded = blocks.length > 1 && blocks.at(-1)?.kind === 'quote' ? blocks.splice(-1) : [];
+  const history = forwarded ? 0 : historyStart(text);
+  const blocks = blocksOf(history ? text.slice(0, history) : text);
+  const folded = history ? blocksOf(text, history)
+    : !forwarded && blocks.length > 1 && blocks.at(-1)?.kind === 'quote' ? blocks.splice(-1) : [];
   const above = blocks[blocks.length - 1];
-  if (folded.length && above.kind === 'text' && above.lines.at(-1)?.text.trimEnd().endsWith(':')
+  if (!history && folded.length && above.kind === 'text' && above.lines.at(-1)?.text.trimEnd().endsWith(':')
       && above.lines.at(-2)?.text === '') {
     folded.unshift({kind: 'text', lines: above.lines.splice(-2).slice(1)});
   }

@@ -1,6 +1,7 @@
 // @ts-check
 // Prints the open conversation. Browsers neither resize a frame for paper nor break its lines across pages. So each
 // frame is given the paper's width, and a long one is replaced by one frame for each page.
+import {foldHistory} from './history.js';
 import {fit} from './html-frame.js';
 import {pageStarts} from './page-breaks.js';
 
@@ -36,6 +37,13 @@ function addClass(element, name) {
  * @param {HTMLIFrameElement} frame
  */
 function fitForPaper(frame) {
+  const fold = foldHistory(frame);
+  const summary = fold?.querySelector('summary');
+  if (fold && summary) {
+    const {open} = fold;
+    fold.open = summary.hidden = true;
+    undo.push(() => [fold.open, summary.hidden] = [open, false]);
+  }
   const fitted = fit(frame);
   const root = frame.contentDocument?.documentElement;
   if (root?.dataset.paper === 'none') {

@@ -19,6 +19,11 @@ const base = subject => (subject ?? '').replace(PREFIXES, '').replace(/\s+/g, ' 
  */
 export const isNewSubject = (subject, before) => Boolean(base(subject)) && base(subject) !== base(before);
 
+const FORWARDED = new RegExp(String.raw`^\s*(?:\[[^\]]{0,40}]\s*){0,5}(?:${FORWARD})\s?[:：]`, 'i');
+
+/** @param {string | null | undefined} subject */
+export const isForward = subject => FORWARDED.test(subject ?? '');
+
 /**
  * One prefix replaces those of its kind, whatever their language.
  * @param {'Re' | 'Fwd'} prefix

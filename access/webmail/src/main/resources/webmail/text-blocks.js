@@ -7,10 +7,13 @@
 const QUOTE_DEPTH_MAX = 6;
 const COLUMN_GAP = /\S( {3}|\t)/;
 
-/** @param {string} text */
-export function blocksOf(text) {
-  let next = 0;
-  return blocks(text.trimEnd().split('\n').map(line => {
+/**
+ * @param {string} text
+ * @param {number} [from] where to begin
+ */
+export function blocksOf(text, from = 0) {
+  let next = from;
+  return blocks(text.slice(from).trimEnd().split('\n').map(line => {
     const start = next;
     next += line.length + 1;
     return {text: line, start};

@@ -212,6 +212,12 @@ final class CleanHtml {
                     font: 13px/1.3 system-ui, sans-serif; text-align: center }
                 blockquote[type=cite] {
                     margin: .5em 0; padding-inline-start: .8em; border-inline-start: 2px solid #8888 }
+                [data-history] > summary:not([hidden]) {
+                    display: flex; align-items: center; gap: 7px; width: fit-content; margin-top: 6px; opacity: .75;
+                    font: 13px/24px system-ui, sans-serif; cursor: pointer; outline-offset: -1px }
+                [data-history] > summary::after {
+                    content: ""; padding: 2px; border: solid; border-width: 0 1.5px 1.5px 0; rotate: 45deg }
+                [data-history][open] > summary::after { rotate: 225deg }
                 %s
                 %s
                 }</style>

@@ -11,6 +11,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.posthouse.imap.ImapException;
 import org.posthouse.mail.Charsets;
 import org.posthouse.mail.ContentValue;
@@ -30,6 +32,16 @@ final class PreviewText {
     private static final int READ_BYTES_MAX = 1 << 20; // a page may begin with as much style
     private static final int CHUNK_BYTES = 2 << 10; // most often enough
     private static final int PARTS_MAX = 10;
+
+    private static final String FROM = "From|Von|De|Da|Van|Od|Från|Fra|От|差出人|发件人";
+    private static final String SENT = "Sent|Date|Gesendet|Datum|Envoyé|Enviad[oa](?: el| em)?|Fecha|Inviato|Data"
+            + "|Verzonden|Wysłano|Odesláno|Skickat|Sendt|Отправлено|送信日時|发送时间";
+    private static final String TO = "To|Cc|Subject|An|Betreff|À|Objet|Para|A|Aan|Do|Komu|Till?|Кому|宛先|收件人";
+
+    /// Outlook does not mark what it quotes, but puts these fields above it. Webmail's `history.js` has the same names.
+    private static final Pattern HISTORY = Pattern.compile(
+            "(?m)^(?:[-_]{5}.*+\\R{1,2})?(?:%s)\\h?[:：].*+\\R(?:.++\\R)?(?:%s)\\h?[:：].*+\\R(?:%s)\\h?[:：]"
+                    .formatted(FROM, SENT, TO));
 
     private PreviewText() {}
 
@@ -117,7 +129,8 @@ final class PreviewText {
                 html.read(chars, text);
             }
             if (text.length() >= enough) {
-                if (words(withoutQuotes(text.toString())).length() >= CHARACTERS_MAX - 1) {
+                if (words(withoutQuotes(text.toString())).length() >= CHARACTERS_MAX - 1
+                        || HISTORY.matcher(text).find()) {
                     return text.toString();
                 }
                 enough = 2 * text.length();
@@ -133,7 +146,9 @@ final class PreviewText {
     private static String withoutQuotes(String text) {
         Deque<String> own = new ArrayDeque<>();
         boolean inQuote = false;
-        for (String line : text.split("\n", -1)) {
+        Matcher history = HISTORY.matcher(text);
+        String above = history.find() ? text.substring(0, history.start()) : text;
+        for (String line : above.split("\n", -1)) {
             String stripped = line.strip();
             boolean quoted = stripped.startsWith(">");
             if (quoted && !inQuote) {
