@@ -6,6 +6,7 @@ import {avatar, blank, commandButton, fill, h, icon, iconButton, nameOf} from '.
 import {folderById} from './folders.js';
 import {ownAccount} from './jmap.js';
 import {actionButtons, isMe} from './list.js';
+import {drawGathered, gather, openAt} from './long-thread.js';
 import {SENT_BY, headerList, messageBody} from './message.js';
 import {printConversation, startPrinting} from './print.js';
 import {readAhead, takeMessage} from './read-ahead.js';
@@ -130,8 +131,10 @@ function conversation(pane, threadId) {
     drawAnswers();
     if (first && emails.length) {
       if (!document.activeElement.checkVisibility() || document.activeElement === document.body) title.focus();
-      if (emails.length > 5) messages.querySelector('.unfolded').scrollIntoView({block: 'center'});
+      gather(messages, emails);
+      if (emails.length > 1) openAt(scroller, messages.querySelector('.unfolded'));
     }
+    drawGathered(messages);
     const maySetSeen = email =>
       Object.keys(email.mailboxIds).some(id => folderById(view.accountId, id)?.myRights.maySetSeen);
     markSeen(added.filter(maySetSeen));

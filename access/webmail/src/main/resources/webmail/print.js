@@ -138,6 +138,7 @@ export async function printConversation(emailId) {
   restore();
   preparing = true;
   try {
+    shown.querySelectorAll('.gathered').forEach(button => /** @type {HTMLElement} */ (button).click());
     for (const message of shown.querySelectorAll('article')) {
       const folded = message.querySelector('.sender[aria-expanded=false]');
       if (emailId && message.dataset.email !== emailId) addClass(message, 'unprinted');
