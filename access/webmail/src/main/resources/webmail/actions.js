@@ -9,7 +9,7 @@ import {keywordPath} from './keywords.js';
 import {refresh} from './push.js';
 import {go} from './route.js';
 import {choose, selectedThreads} from './selection.js';
-import {changed, listKey, selected, update, view} from './threads.js';
+import {changed, isSingle, listKey, selected, update, view} from './threads.js';
 import {transfer} from './transfer.js';
 import {offerUndo} from './undo.js';
 import {t} from './words.js';
@@ -47,7 +47,7 @@ const setKeyword = (accountId, emails, keyword, on) => change(accountId, emails
 const everyEmail = ({threads}) => threads.flatMap(thread => thread.all);
 const lastEmails = ({threads}) => threads.map(thread => thread.here.at(-1));
 
-const isOpen = ({threads}) => threads.some(({id}) => id === view.open);
+const isOpen = ({threads, partial}) => !partial && threads.some(({id}) => id === view.open);
 
 function deselect({threads}) {
   threads.forEach(({id}) => selected.delete(id));
@@ -55,6 +55,7 @@ function deselect({threads}) {
 }
 
 function leave(chosen) {
+  if (chosen.partial) return;
   stepOff(chosen.threads.map(({id}) => id));
   deselect(chosen);
 }
@@ -92,8 +93,11 @@ function movable({accountId, folder, threads}, target) {
 
 const sourcesOf = (email, folder) => folder ? [folder.id] : Object.keys(email.mailboxIds);
 
-const sayMoved = ({threads}, emails, target, revert) =>
-  offerUndo(t('moved', {count: threads.length, folder: target.label}), emails.map(({id}) => id), revert);
+function sayMoved({threads, partial}, emails, target, revert) {
+  const values = {count: threads.length, folder: target.label};
+  const text = partial || threads.some(({id}) => isSingle(id)) ? t('movedMessages', values) : t('moved', values);
+  offerUndo(text, emails.map(({id}) => id), revert);
+}
 
 async function moveTo(chosen, target) {
   const {accountId, folder} = chosen;

@@ -8,6 +8,7 @@ import {ownAccount} from './jmap.js';
 import {actionButtons, isMe} from './list.js';
 import {drawGathered, gather, openAt} from './long-thread.js';
 import {SENT_BY, headerList, messageBody} from './message.js';
+import {messageMarks} from './one-message.js';
 import {printConversation, startPrinting} from './print.js';
 import {readAhead, takeMessage} from './read-ahead.js';
 import {isScheduled, scheduledNotice} from './scheduled.js';
@@ -52,7 +53,7 @@ function message(listed, unfolded) {
   const content = h('div.content');
   const toggle = h('button.sender', {'aria-expanded': 'false', onclick: () => unfold(toggle.ariaExpanded === 'false')},
     h('span.line', h('bdi.names', nameOf(sender)), draft && h('span.draft', t('draft')),
-      sender?.name && h('bdi.address', sender.email),
+      sender?.name && h('bdi.address', sender.email), h('span.marks'),
       h('time.short', {datetime: listed.receivedAt}, shortDate(listed.receivedAt)),
       h('time.long', {datetime: listed.receivedAt}, longDate(listed.receivedAt))),
     h('bdi.preview', listed.preview));
@@ -128,6 +129,7 @@ function conversation(pane, threadId) {
     }
     emails.forEach((email, i) => articles.get(email.id).querySelector('.new-subject').hidden =
       !i || !isNewSubject(email.subject, emails[i - 1].subject));
+    emails.forEach(email => fill(articles.get(email.id).querySelector('.marks'), messageMarks(email)));
     drawAnswers();
     if (first && emails.length) {
       if (!document.activeElement.checkVisibility() || document.activeElement === document.body) title.focus();

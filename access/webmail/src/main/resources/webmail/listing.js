@@ -18,6 +18,7 @@ import {t} from './words.js';
  * @property {string} [scopeId] the one folder that is shown or searched
  * @property {boolean} everywhere whether it includes Trash and Junk along with other folders
  * @property {Filter} filter
+ * @property {boolean} collapseThreads whether a row is a conversation rather than one message
  * @property {string} order a key of ORDERS
  * @property {object[]} sort
  * @property {string} [problem] why the search cannot run
@@ -100,7 +101,8 @@ export function listingOf(place, folder) {
   const across = known(VIEWS, place.view);
   const plain = !searching(place) && !across && !place.label;
   const order = known(ORDERS, place.order) || plain && known(ORDERS, preference(orderPreference(folder))) || 'newest';
-  const listing = {accountId, folder: plain ? folder : null, title: folder.label, order, sort: ORDERS[order]};
+  const listing = {accountId, folder: plain ? folder : null, title: folder.label, order, sort: ORDERS[order],
+    collapseThreads: preference('conversations') !== 'off'};
   let wanted = {filter: {}, placed: false};
   if (searching(place)) {
     listing.title = t('results');

@@ -1,5 +1,5 @@
 // @ts-check
-// A message's menu: answer, forward or print it, make a rule from it, or keep or block its sender.
+// A message's menu: file, mark, answer, forward or print it, make a rule from it, or keep or block its sender.
 import {answer} from './answers.js';
 import {contactsOffered} from './contacts/cards.js';
 import {hasOtherRecipients} from './conversation.js';
@@ -8,6 +8,7 @@ import {h, toast} from './dom.js';
 import {choice} from './folder-dialogs.js';
 import {Refusal, call, ownAccount} from './jmap.js';
 import {isMe} from './list.js';
+import {messageActions} from './one-message.js';
 import {printConversation} from './print.js';
 import {editRule, newRule} from './rule-editor.js';
 import {loadRules, rulesOffered} from './rule-store.js';
@@ -46,7 +47,9 @@ export async function messageMenu(accountId, id) {
     await loadLook('contacts');
     await (await import('./contacts/section.js')).addSender(email.from[0]);
   }
-  const chosen = await dialog(from || t('unknownSender'), close => h('ul.choices',
+  const chosen = await dialog(from || t('unknownSender'), close => h('ul.choices.message-menu',
+    h('li', h('ul', {'aria-label': t('thisMessage')},
+      messageActions(id).map(([picture, label, act]) => choice(picture, label, () => close(act))))),
     hasOtherRecipients(email) && choice('replyAll', t('replyAll'), () => close(() => answer(id, 'replyAll'))),
     choice('forward', t('forward'), () => close(() => answer(id, 'forward'))),
     choice('attach', t('forwardAsAttachment'), () => close(() => answer(id, 'forwardAttached'))),

@@ -1,8 +1,8 @@
 // @ts-check
 // Which conversations are ticked, also beyond the rows that are loaded, and what emails they hold.
 import {batchSize, batches, call, resultOf} from './jmap.js';
-import {QUERY_IDS_MAX, emailsOf, knowsThread, listKey, membership, scope, selected, shownRows, threadEvents, view}
-  from './threads.js';
+import {QUERY_IDS_MAX, emailsOf, isSingle, knowsThread, listKey, membership, scope, selected, shownRows, threadEvents,
+  view} from './threads.js';
 
 /** @typedef {import('./threads.js').Email} Email */
 
@@ -12,6 +12,7 @@ import {QUERY_IDS_MAX, emailsOf, knowsThread, listKey, membership, scope, select
  * @property {string} accountId
  * @property {any} folder the list's scope, if it has one
  * @property {{id: string, all: Email[], here: Email[]}[]} threads
+ * @property {boolean} [partial] whether it is one message, whose conversation stays in the list
  */
 
 const SELECTED_MAX = 50_000;
@@ -72,18 +73,19 @@ export async function selectAll() {
 }
 
 /**
- * @param {{accountId: string, filter: object, sort: object[]}} list
+ * @param {{accountId: string, filter: object, sort: object[], collapseThreads: boolean}} list
  * @param {() => boolean} wanted
  * @returns {Promise<string[]>}
  */
-async function matchingThreads({accountId, filter, sort}, wanted) {
+async function matchingThreads({accountId, filter, sort, collapseThreads}, wanted) {
   const emailIds = [];
   for (let total = SELECTED_MAX; emailIds.length < Math.min(total, SELECTED_MAX);) {
     const [page] = await call(accountId, ['Email/query',
-      {filter, sort, collapseThreads: true, position: emailIds.length, limit: QUERY_IDS_MAX, calculateTotal: true}]);
+      {filter, sort, collapseThreads, position: emailIds.length, limit: QUERY_IDS_MAX, calculateTotal: true}]);
     emailIds.push(...page.ids);
     total = page.ids.length && wanted() ? page.total : 0;
   }
+  if (!collapseThreads) return emailIds;
   const threadIds = [];
   for (const ids of batches(emailIds)) {
     if (!wanted()) break;
@@ -108,7 +110,12 @@ export async function choose(threadIds) {
   const [{accountId}, folder, {belongs, here}] = [view, scope(), membership()];
   const found = new Map(threadIds.filter(knowsThread).map(id => [id, emailsOf(id)]));
   const properties = ['mailboxIds', 'keywords'];
-  for (const ids of batches(threadIds.filter(id => !found.has(id)))) {
+  const unknown = threadIds.filter(id => !found.has(id));
+  for (const ids of batches(unknown.filter(isSingle))) {
+    const [{list}] = await call(accountId, ['Email/get', {ids, properties}]);
+    for (const email of list.filter(belongs)) found.set(email.id, [email]);
+  }
+  for (const ids of batches(unknown.filter(id => !isSingle(id)))) {
     const [{list}, eager] = await call(accountId, ['Thread/get', {ids}],
       ['Email/get', {'#ids': resultOf(0, 'Thread/get', '/list/*/emailIds'), properties}, {optional: true}]);
     /** @type {{id: string, emailIds: string[]}[]} */

@@ -65,6 +65,10 @@ function browserCard() {
       field(t('theme'), select({onchange: chooseTheme},
         [['', t('theme.system')], ['light', t('theme.light')], ['dark', t('theme.dark')]], preference('theme')))),
     writingFields(),
+    checkbox(t('groupConversations'), {
+      checked: preference('conversations') !== 'off',
+      onchange: ({target}) => preference('conversations', target.checked ? '' : 'off'),
+    }),
     checkbox(t('shortcuts'), {
       checked: preference('keys') !== 'off',
       onchange: ({target}) => preference('keys', target.checked ? '' : 'off'),

@@ -27,7 +27,7 @@ export const threadEvents = new EventTarget();
  * @type {import('./listing.js').Listing & {rows: ?Row[], more: boolean, open: ?string}}
  */
 export const view = {accountId: '', folder: null, title: '', everywhere: false, filter: {}, order: '', sort: [],
-  rows: null, more: false, open: null};
+  collapseThreads: true, rows: null, more: false, open: null};
 
 /** @type {Set<string>} Threads. After "select all", these include some that are not loaded. */
 export const selected = new Set();
@@ -57,7 +57,13 @@ export function changed() {
 }
 
 /** The same for lists that have the same rows. */
-export const listKey = () => JSON.stringify([view.accountId, view.filter, view.sort, view.problem]);
+export const listKey = () => JSON.stringify([view.accountId, view.filter, view.sort, view.collapseThreads, view.problem]);
+
+/**
+ * With conversations turned off, each email is a thread of its own, under the email's id. Links may name either kind.
+ * @param {string} threadId
+ */
+export const isSingle = threadId => threadId.startsWith('M');
 
 /** @param {string} threadId */
 export const knowsThread = threadId => cache.threads.has(threadId);
@@ -124,12 +130,12 @@ export function showMore() {
 /** Asks for the ids again, and for those emails that are new or have changed. */
 export async function reload() {
   const load = ++latestLoad;
-  const {accountId, filter, sort, problem} = view;
+  const {accountId, filter, sort, collapseThreads, problem} = view;
   if (problem) {
     Object.assign(view, {rows: [], more: false});
     return changed();
   }
-  const query = {filter, sort, collapseThreads: true};
+  const query = {filter, sort, collapseThreads};
   const {next, ids, limit} = await (cache.state ? loadChanges : loadFirstPage)(accountId, query);
   let more = ids.length === limit;
   while (more && ids.length < wanted && load === latestLoad) {
@@ -153,10 +159,15 @@ export async function reload() {
 /**
  * One request brings all of a first page, unless its threads hold too many emails for one call.
  * @param {string} accountId
- * @param {object} query
+ * @param {{collapseThreads: boolean}} query
  * @returns {Promise<{next: Cache, ids: string[], limit: number}>}
  */
 async function loadFirstPage(accountId, query) {
+  if (!query.collapseThreads) {
+    const [page, found] = await call(accountId, ['Email/query', {...query, position: 0, limit: PAGE_ROWS}],
+      ['Email/get', {'#ids': resultOf(0, 'Email/query', '/ids'), properties: LISTED}]);
+    return {next: store({...emptyCache(), state: found.state}, found, null), ids: page.ids, limit: PAGE_ROWS};
+  }
   const [{ids}, {state}, threads, emails] = await call(accountId,
     ['Email/query', {...query, position: 0, limit: PAGE_ROWS}],
     ['Email/get', {'#ids': resultOf(0, 'Email/query', '/ids'), properties: ['threadId']}],
@@ -213,14 +224,18 @@ async function complete(accountId, next, emailIds) {
   }
   await fetchEmails(emailIds);
   // Mail that arrives between two pages of ids may repeat a thread.
-  const heads = new Map(emailIds.filter(id => next.emails.has(id)).map(id => [next.emails.get(id)?.threadId, id]));
+  const heads = new Map(emailIds.filter(id => next.emails.has(id))
+    .map(id => [view.collapseThreads ? next.emails.get(id)?.threadId : id, id]));
   const needed = new Set([...heads.keys(), ...visited]);
+  const singles = [...needed].filter(isSingle);
+  await fetchEmails(singles.filter(id => !next.threads.has(id)));
+  singles.forEach(id => next.threads.set(id, next.emails.has(id) ? [id] : []));
   for (const ids of batches([...needed].filter(id => !next.threads.has(id)))) {
     store(next, null, (await call(accountId, ['Thread/get', {ids}]))[0]);
   }
   await fetchEmails([...needed].flatMap(id => next.threads.get(id) ?? []));
   next.threads.forEach((_, id) => needed.has(id) || next.threads.delete(id));
-  next.emails.forEach((email, id) => needed.has(email.threadId) || next.emails.delete(id));
+  next.emails.forEach((email, id) => needed.has(email.threadId) || needed.has(id) || next.emails.delete(id));
   return [...heads].map(([threadId, emailId]) => ({threadId, emailId}));
 }
 
