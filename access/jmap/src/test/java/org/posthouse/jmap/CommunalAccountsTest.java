@@ -74,6 +74,13 @@ class CommunalAccountsTest {
                 .containsExactly("1");
     }
 
+    @Test
+    void anotherServerIgnoresAccentsToo() {
+        folder(far, "public", "Open", "lrs");
+        post("public", "Open", "Zurich");
+        assertThat(ids("public", "{text: 'zürich'}")).hasSize(1);
+    }
+
     /// The reader's node fails after each step in turn, and its successor has other ids for the far folders.
     @ParameterizedTest
     @ValueSource(ints = {1, 2})

@@ -14,6 +14,8 @@ final class Matches {
 
     private final TextQuery.Word[] conditions;
     private final int levels;
+    private final boolean ignoresAccents;
+    private final BytesRef plain = new BytesRef(Tokens.CHARS_MAX * Tokens.CHAR_BYTES_MAX);
     private final LongFunction<BytesRef> records;
     private final Vocabulary vocabulary;
     private final Runnable check;
@@ -27,6 +29,7 @@ final class Matches {
     Matches(TextQuery query, LongFunction<BytesRef> records, Vocabulary vocabulary, Runnable check) {
         this.conditions = query.words().toArray(TextQuery.Word[]::new);
         this.levels = query.levels();
+        this.ignoresAccents = query.ignoresAccents();
         this.records = records;
         this.vocabulary = vocabulary;
         this.check = check;
@@ -42,6 +45,9 @@ final class Matches {
         scan.list();
         if (where == Where.TEXT && scan.unmet > 0) {
             scan.list();
+        }
+        if (scan.unmet > 0 && scan.unsure) {
+            return UNKNOWN;
         }
         int worst = 0;
         for (int level : scan.best) {
@@ -59,6 +65,7 @@ final class Matches {
     private final class Scan {
         final int[] best = new int[conditions.length];
         int unmet = conditions.length;
+        boolean unsure;
         private final WordSet.Snapshot numbered = vocabulary.published();
         private final BytesRef word = new BytesRef();
         private final byte[] bytes;
@@ -117,12 +124,16 @@ final class Matches {
 
         /// @return whether the current word meets any condition
         private boolean compare() {
+            int chars = ignoresAccents ? Accents.remove(word, plain) : 0;
+            // A long run was cut with its accents counted, so a match may lie in none of its pieces.
+            unsure |= chars >= Tokens.EXACT_CHARS;
+            BytesRef compared = chars > 0 ? plain : word;
             boolean any = false;
             for (int i = 0; i < conditions.length; i++) {
                 if (++comparisons % COMPARISONS_BETWEEN_CHECKS == 0) {
                     check.run();
                 }
-                int level = conditions[i].level(word);
+                int level = conditions[i].level(compared);
                 any |= level >= 0;
                 if (level >= 0 && level < best[i]) {
                     best[i] = level;

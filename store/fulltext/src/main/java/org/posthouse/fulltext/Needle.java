@@ -13,16 +13,31 @@ public final class Needle {
 
     /// @param fuzzy whether messages with words like those in the text are meant (RFC 6203)
     public Needle(String text, boolean fuzzy) {
+        this(text, Folding.of(text), fuzzy, false);
+    }
+
+    private Needle(String text, char[] folded, boolean fuzzy, boolean ignoresAccents) {
         this.text = text;
-        this.folded = Folding.of(text);
+        this.folded = folded;
         this.back = back(folded);
         TextQuery resembling = TextQuery.fuzzy(folded);
         this.fuzzy = fuzzy && !resembling.isEmpty();
-        this.query = this.fuzzy ? resembling : TextQuery.exact(folded);
+        TextQuery asked = this.fuzzy ? resembling : TextQuery.exact(folded);
+        this.query = ignoresAccents ? asked.ignoringAccents() : asked;
     }
 
     public Needle(String text) {
         this(text, false);
+    }
+
+    /// One for which `muller` and `Müller` are the same. A text of nothing but accents is looked for as it is.
+    public static Needle ignoringAccents(String text) {
+        String plain = Accents.removed(new String(Folding.of(text)));
+        return plain.isBlank() ? new Needle(text) : new Needle(text, plain.toCharArray(), false, true);
+    }
+
+    public boolean ignoresAccents() {
+        return query.ignoresAccents();
     }
 
     /// As it was given.

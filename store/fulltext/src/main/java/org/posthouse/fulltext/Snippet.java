@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.posthouse.mail.UnicodeCasemap;
 
-/// Where in a text the terms of a search are, in any case, to show why a message was found.
+/// Where in a text the terms of a search are, in any case and with any accents, to show why a message was found.
 public final class Snippet {
     private static final int CHARS_BEFORE = 40; // of the first match
     private static final int TERMS_MAX = 10; // that are marked
@@ -48,17 +48,26 @@ public final class Snippet {
         char[] key = new char[UnicodeCasemap.CHARS_MAX];
         for (int at = 0; at < text.length(); at = text.offsetByCodePoints(at, 1)) {
             int length = UnicodeCasemap.key(text.codePointAt(at), key, 0);
-            folded.append(key, 0, length);
-            for (int i = 0; i < length; i++) {
+            int before = folded.length();
+            if (length == 1 && Accents.replacement(key[0]) == null) {
+                folded.append(key[0]);
+            } else {
+                folded.append(Accents.removed(new String(key, 0, length)));
+            }
+            for (int i = before; i < folded.length(); i++) {
                 origins.add(at);
             }
         }
-        int[] origin = origins.build().toArray();
+        int[] origin = origins.add(text.length()).build().toArray();
         BitSet marks = new BitSet();
         for (String given : terms.subList(0, Math.min(terms.size(), TERMS_MAX))) {
-            String term = UnicodeCasemap.key(given);
+            String term = Accents.removed(UnicodeCasemap.key(given));
+            if (term.isBlank()) {
+                continue;
+            }
             for (int at = folded.indexOf(term); at >= 0; at = folded.indexOf(term, at + term.length())) {
-                marks.set(origin[at], text.offsetByCodePoints(origin[at + term.length() - 1], 1));
+                int end = at + term.length(); // Accents that follow the last letter belong to it.
+                marks.set(origin[at], Math.max(origin[end], text.offsetByCodePoints(origin[end - 1], 1)));
             }
         }
         return marks;

@@ -22,6 +22,7 @@ final class TextQuery {
     private final List<Word> words;
     private final int levels;
     private final boolean decides;
+    private final boolean ignoresAccents;
 
     /// How a word of the message has to be.
     enum Fit {
@@ -82,10 +83,20 @@ final class TextQuery {
         }
     }
 
-    private TextQuery(List<Word> words, int levels, boolean decides) {
+    private TextQuery(List<Word> words, int levels, boolean decides, boolean ignoresAccents) {
         this.words = List.copyOf(words);
         this.levels = levels;
         this.decides = decides;
+        this.ignoresAccents = ignoresAccents;
+    }
+
+    /// The same conditions, which [Matches] applies to words without their [Accents].
+    TextQuery ignoringAccents() {
+        return new TextQuery(words, levels, decides, true);
+    }
+
+    boolean ignoresAccents() {
+        return ignoresAccents;
     }
 
     /// What contains the text, letter for letter.
@@ -115,7 +126,7 @@ final class TextQuery {
             at = end;
         }
         words.sort(Comparator.comparingInt(word -> -word.bytes.length));
-        return new TextQuery(words.subList(0, Math.min(words.size(), PHRASE_WORDS_MAX)), 1, decides);
+        return new TextQuery(words.subList(0, Math.min(words.size(), PHRASE_WORDS_MAX)), 1, decides, false);
     }
 
     /// As [Tokens] cuts it.
@@ -137,7 +148,7 @@ final class TextQuery {
             }
             at = Math.max(end, at + 1);
         }
-        return new TextQuery(words, LEVELS_FUZZY, !words.isEmpty());
+        return new TextQuery(words, LEVELS_FUZZY, !words.isEmpty(), false);
     }
 
     private static int end(char[] text, int from) {

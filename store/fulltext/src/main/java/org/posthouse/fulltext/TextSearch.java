@@ -38,28 +38,40 @@ final class TextSearch {
     private static final class Finder implements Sink {
         private final char[] needle;
         private final int[] back;
+        private final boolean ignoresAccents;
         private int met; // characters of the needle that the text so far ends with
         private boolean found;
 
         Finder(Needle needle) {
             this.needle = needle.folded;
             this.back = needle.back;
+            this.ignoresAccents = needle.ignoresAccents();
             this.found = needle.isEmpty();
         }
 
         @Override
         public boolean take(char[] folded, int length) {
             for (int at = 0; at < length && !found; at++) {
-                char c = folded[at];
-                while (met > 0 && needle[met] != c) {
-                    met = back[met - 1];
-                }
-                if (needle[met] == c) {
-                    met++;
-                    found = met == needle.length;
+                String plain = ignoresAccents ? Accents.replacement(folded[at]) : null;
+                if (plain == null) {
+                    next(folded[at]);
+                } else {
+                    for (int i = 0; i < plain.length() && !found; i++) {
+                        next(plain.charAt(i));
+                    }
                 }
             }
             return !found;
+        }
+
+        private void next(char c) {
+            while (met > 0 && needle[met] != c) {
+                met = back[met - 1];
+            }
+            if (needle[met] == c) {
+                met++;
+                found = met == needle.length;
+            }
         }
 
         @Override

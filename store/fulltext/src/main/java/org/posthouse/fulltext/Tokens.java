@@ -17,7 +17,7 @@ final class Tokens {
     static final int EXACT_CHARS = CHARS_MAX - STEP_CHARS + 1;
 
     private static final int COUNT_MAX = 100_000;
-    private static final int CHAR_BYTES_MAX = 3;
+    static final int CHAR_BYTES_MAX = 3;
     private static final boolean[] ASCII_PARTS = new boolean[0x80];
 
     static {

@@ -57,6 +57,9 @@ public final class RemoteText {
             ByteWriter request =
                     new ByteWriter().text(needle.text()).flag(needle.fuzzy()).text(where.name());
             request.number(ClusterStores.nativeId(mailboxId)).number(uid).number(messages);
+            if (needle.ignoresAccents()) {
+                request.flag(true); // An owner of an earlier release does not read this, and minds the accents.
+            }
             ByteReader in = stores.ask(stores.serverOf(mailboxId), TOPIC, request);
             found.clear();
             for (int left = in.count(); left > 0; left--) {
@@ -71,13 +74,16 @@ public final class RemoteText {
     /// Answers with the matches, and the UID up to which it has looked.
     private static void search(MailStore store, Optional<FullText> index, ByteReader in, ByteWriter out)
             throws IOException {
-        SoughtText text = new SoughtText(new Needle(in.text(), in.flag()), index, () -> {});
+        Needle needle = new Needle(in.text(), in.flag());
         Where where = Where.valueOf(in.text());
         long mailboxId = in.number();
         long first = in.number();
         MailboxView view = store.view(mailboxId);
         int at = view.indexOf(first);
         int end = Math.min(view.size(), (at < 0 ? -at - 1 : at) + in.smallNumber());
+        boolean ignoresAccents = !in.atEnd() && in.flag();
+        SoughtText text =
+                new SoughtText(ignoresAccents ? Needle.ignoringAccents(needle.text()) : needle, index, () -> {});
         long last = Math.max(first, end == 0 ? 0 : view.uid(end - 1));
         List<MessageRow> rows = store.messages(mailboxId, UidSet.range(first, last));
         Map<Long, Integer> found = new HashMap<>();

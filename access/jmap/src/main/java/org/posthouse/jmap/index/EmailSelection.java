@@ -204,7 +204,7 @@ public final class EmailSelection {
         if (++terms > JmapLimits.FILTER_TERMS_MAX) {
             throw QueryTerms.unsupportedFilter("more than " + JmapLimits.FILTER_TERMS_MAX + " words");
         }
-        Needle needle = new Needle(term);
+        Needle needle = Needle.ignoringAccents(term);
         SoughtText sought = new SoughtText(needle, texts, () -> Budget.count(READ_STEPS));
         Reading<Boolean> inHeader = message -> {
             for (String field : fields) {
