@@ -2,7 +2,7 @@
 import {downloadUrl, loadEmail, pictureUrl, quotable} from './body.js';
 import {closeComposer, compose} from './composer.js';
 import {spelledOut} from './conversation.js';
-import {nameOf, preference} from './dom.js';
+import {preference, spokenName} from './dom.js';
 import {Draft} from './draft.js';
 import {PICTURE_TYPES, cidOf, loadEditor, parsed} from './editor.js';
 import {parseMailto, replyRecipients, same} from './headers.js';
@@ -105,7 +105,7 @@ function partsOf(accountId, {html, pictures, files}, formatted) {
 }
 
 function reply(email, shown, mine, toAll) {
-  const wrote = t('wrote', {date: longDate(email.sentAt ?? email.receivedAt), name: nameOf(email.from?.[0])});
+  const wrote = t('wrote', {date: longDate(email.sentAt ?? email.receivedAt), name: spokenName(email.from?.[0])});
   // RFC 5322, 3.6.4. The first stays, since it names the thread.
   const references = [...email.references ?? email.inReplyTo ?? [], ...email.messageId ?? []];
   references.splice(1, references.length - REFERENCES_MAX);

@@ -31,6 +31,7 @@ export function noticesOf(created, {inboxId, words}) {
     thread: email.threadId,
   }));
   if (notices.length <= NOTICES_MAX) return notices;
-  const senders = [...new Set(notices.map(notice => notice.title))].slice(0, 2 * NOTICES_MAX).join(', ');
+  const names = [...new Set(notices.map(notice => notice.title))].slice(0, 2 * NOTICES_MAX);
+  const senders = names.join(names.some(name => name.includes(',')) ? '; ' : ', ');
   return [{title: words.several.replace('{n}', `${fresh.length}`), body: senders, thread: ''}];
 }

@@ -2,12 +2,13 @@
 import {markSeen} from './actions.js';
 import {editDraft} from './answers.js';
 import {downloadUrl} from './body.js';
-import {avatar, blank, commandButton, fill, h, icon, iconButton, nameOf} from './dom.js';
+import {avatar, blank, commandButton, fill, h, icon, iconButton, spokenName} from './dom.js';
 import {folderById} from './folders.js';
 import {ownAccount} from './jmap.js';
 import {actionButtons, isMe} from './list.js';
 import {drawGathered, gather, openAt} from './long-thread.js';
 import {SENT_BY, headerList, messageBody} from './message.js';
+import {nameList, rejoined} from './names.js';
 import {messageMarks} from './one-message.js';
 import {printConversation, startPrinting} from './print.js';
 import {readAhead, takeMessage} from './read-ahead.js';
@@ -35,8 +36,7 @@ function sentBy(email, listed) {
 }
 
 function details(email, senders) {
-  const listOf = people => people?.map(person => isMe(person) ? t('me') : nameOf(person))
-    .join(people.some(person => person.name?.includes(',')) ? '; ' : ', ');
+  const listOf = people => nameList(rejoined(people).map(person => isMe(person) ? t('me') : spokenName(person)));
   const [to, cc] = [listOf(email.to), listOf(email.cc)];
   const names = [to && t('toNames', {names: to}), cc && `${t('cc')}: ${cc}`,
     senders?.length && `${t('sentBy')}: ${listOf(senders)}`].filter(Boolean).join(' · ');
@@ -47,12 +47,12 @@ function details(email, senders) {
 
 function message(listed, unfolded) {
   const {accountId} = view;
-  const sender = listed.from?.[0];
+  const [sender] = rejoined(listed.from);
   const draft = listed.keywords.$draft;
   const scheduled = isScheduled(accountId, listed);
   const content = h('div.content');
   const toggle = h('button.sender', {'aria-expanded': 'false', onclick: () => unfold(toggle.ariaExpanded === 'false')},
-    h('span.line', h('bdi.names', nameOf(sender)), draft && h('span.draft', t('draft')),
+    h('span.line', h('bdi.names', spokenName(sender)), draft && h('span.draft', t('draft')),
       sender?.name && h('bdi.address', sender.email), h('span.marks'),
       h('time.short', {datetime: listed.receivedAt}, shortDate(listed.receivedAt)),
       h('time.long', {datetime: listed.receivedAt}, longDate(listed.receivedAt))),

@@ -1,4 +1,5 @@
 // Builds elements. Text only ever becomes text nodes; the content policy forbids parsing HTML from strings.
+import {givenFirst} from './names.js';
 import {t} from './words.js';
 
 /** h('a.row.unread', {href, onclick}, 'text', child). Attributes may be left out; false and null are skipped. */
@@ -69,9 +70,12 @@ export const logo = () => brand.logo ? h('img.own-logo', {src: brand.logo, alt: 
 
 export const nameOf = person => person?.name?.trim() || person?.email || t('unknownSender');
 
+/** For the sender or recipient of a mail. */
+export const spokenName = person => givenFirst(nameOf(person));
+
 /** Initials, in a colour that stays with the address. */
 export function avatar(person) {
-  const words = nameOf(person).replace(/@.*/, '').match(/[\p{L}\p{N}]+/gu) ?? ['?'];
+  const words = spokenName(person).replace(/@.*/, '').match(/[\p{L}\p{N}]+/gu) ?? ['?'];
   const hue = [...person?.email?.toLowerCase() ?? ''].reduce((sum, c) => (sum * 31 + c.codePointAt(0)) % 9973, 0) % 7;
   const initials = words.slice(0, 2).map(word => [...word][0]).join('').toUpperCase();
   return h(`span.avatar.hue${hue}`, {'aria-hidden': 'true', 'data-initials': initials});

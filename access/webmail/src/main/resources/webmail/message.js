@@ -2,11 +2,12 @@
 // What an unfolded message shows: notices, an invitation, its text, its files, and the messages attached to it.
 import {writeTo} from './answers.js';
 import {downloadUrl, fileName} from './body.js';
-import {h, icon, nameOf} from './dom.js';
+import {h, icon, spokenName} from './dom.js';
 import {fileTiles, showPreview} from './files.js';
 import {htmlFrame, partShownBy} from './html-frame.js';
 import {eventCard} from './invitation.js';
 import {Refusal, call, request, served} from './jmap.js';
+import {rejoined} from './names.js';
 import {fromOlderOwner} from './older-owner.js';
 import {plainText} from './plain-text.js';
 import {isForward} from './subjects.js';
@@ -60,7 +61,7 @@ export async function loadMessage(accountId, id) {
 }
 
 /** @param {Person[]} people */
-export const spelledOut = people => people.map(({name, email}) => {
+export const spelledOut = people => rejoined(people).map(({name, email}) => {
   const quoted = name && /[,;<>@"]/.test(name) ? `"${name.replace(/["\\]/g, '\\$&')}"` : name;
   return name ? `${quoted} <${email}>` : email;
 }).join(', ');
@@ -93,7 +94,7 @@ function attachedMessage(accountId, file, open) {
     try {
       const email = await loadMessage(accountId, file.blobId.slice(1));
       const saved = {...file, name: file.name ?? 'message.eml'};
-      title.textContent = email.subject || (email.from ? nameOf(email.from[0]) : title.textContent);
+      title.textContent = email.subject || (email.from ? spokenName(rejoined(email.from)[0]) : title.textContent);
       element.append(h('div.envelope', headerList(email),
         h('a', {href: downloadUrl(accountId, saved), download: saved.name}, t('download'))), await messageBody(email));
     } catch (failure) {

@@ -5,6 +5,7 @@ import {folderByRole} from './folders.js';
 import {isAddress, parseAddresses, same} from './headers.js';
 import {call, ownAccount, resultOf, session} from './jmap.js';
 import {quietly} from './push.js';
+import {nameList} from './names.js';
 import {t} from './words.js';
 
 const SUGGESTIONS_MAX = 6;
@@ -66,7 +67,7 @@ function suggestionsFor(text, taken, contacts) {
 }
 
 const addressLine = ({email, members}) =>
-  members ? members.slice(0, 3).map(nameOf).join(', ') + (members.length > 3 ? ` +${members.length - 3}` : '') : email;
+  members ? nameList(members.slice(0, 3).map(nameOf)) + (members.length > 3 ? ` +${members.length - 3}` : '') : email;
 
 /** Edits `people` in place. Returns the element, and `commit`, which takes in what is typed so far. */
 export function recipientField(name, label, people, edited) {

@@ -4,11 +4,12 @@ import {html, render} from 'lit-html';
 import {guard} from 'lit-html/directives/guard.js';
 import {live} from 'lit-html/directives/live.js';
 import {repeat} from 'lit-html/directives/repeat.js';
-import {avatar, h, nameOf} from './dom.js';
+import {avatar, h, spokenName} from './dom.js';
 import {folderById} from './folders.js';
 import {ownAccount, session} from './jmap.js';
 import {labelHue, labelName, labelsOn} from './labels.js';
 import {isOutgoing} from './listing.js';
+import {nameList, rejoined} from './names.js';
 import {link, route} from './route.js';
 import {tick} from './selection.js';
 import {optional, picture} from './templates.js';
@@ -97,11 +98,11 @@ export const isMe = person => person.email?.toLowerCase() === session.username.t
  */
 function people(emails, outgoing) {
   /** @type {Person[]} */
-  const all = emails.flatMap(email => (outgoing ? email.to : email.from) ?? []);
+  const all = emails.flatMap(email => rejoined(outgoing ? email.to : email.from));
   const distinct = [...new Map(all.map(person => [person.email?.toLowerCase(), person])).values()];
-  const short = (/** @type {Person} */ person) =>
-    distinct.length > 1 && !person.name?.includes(',') ? nameOf(person).split(/[ @]/)[0] : nameOf(person);
-  const names = distinct.map(person => isMe(person) ? t('me') : short(person)).join(', ');
+  const short = (/** @type {string} */ name) =>
+    distinct.length > 1 && !name.includes(',') ? name.split(/[ @]/)[0] : name;
+  const names = nameList(distinct.map(person => isMe(person) ? t('me') : short(spokenName(person))));
   return {
     face: all.findLast(person => !isMe(person)) ?? all[0],
     names: outgoing ? names ? t('toNames', {names}) : t('noRecipient') : names || t('unknownSender'),

@@ -1,6 +1,6 @@
 // @ts-check
 // The part of the rule editor that shows matching messages as one types.
-import {checkbox, h, nameOf, select} from './dom.js';
+import {checkbox, h, select, spokenName} from './dom.js';
 import {foldersOf} from './folders.js';
 import {call, ownAccount} from './jmap.js';
 import {findMatches} from './rule-matches.js';
@@ -19,7 +19,7 @@ export const folderOptions = () =>
 
 /** @param {{from?: object[], subject?: string, receivedAt: string}} email */
 const row = ({from, subject, receivedAt}) => h('li',
-  h('div.line', h('bdi.names', nameOf(from?.[0])), h('time', {datetime: receivedAt}, shortDate(receivedAt))),
+  h('div.line', h('bdi.names', spokenName(from?.[0])), h('time', {datetime: receivedAt}, shortDate(receivedAt))),
   h('div.line.muted', h('bdi', subject || t('noSubject'))));
 
 export class Preview {

@@ -226,7 +226,7 @@ class ReadingBrowserTest {
     void headersOfOutlookAndListsAreUnderstood() throws IOException {
         read("AW: Budget 2027");
         assertThat(find(".importance")).hasText("High importance");
-        assertThat(find(".envelope summary")).containsText("Okafor, Mia; ");
+        assertThat(find(".envelope summary")).containsText("Mia Okafor, ");
         assertFiles();
         tab.inspect("outlook");
         read("List post");

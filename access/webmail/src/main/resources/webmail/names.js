@@ -1,0 +1,34 @@
+// @ts-check
+// Names in running text, where "Okafor, Mia" would read as two people.
+
+/** @typedef {{name?: ?string, email?: ?string}} Person */
+
+const WORD = String.raw`\p{Lu}[\p{L}\p{M}'’.-]*`;
+const PARTICLE = String.raw`(?:\p{Ll}{2,3}|Van|Von|De|Di|Da|Le|La|El|Al) `;
+const FAMILY_FIRST = new RegExp(String.raw`^((?:${PARTICLE}){0,2}${WORD}), ?(${WORD}(?: ${WORD})?)( [(\[].*)?$`, 'u');
+const NO_GIVEN_NAME = /^(?:(?:Inc|Ltd|Corp|Co|GmbH|Jr|Sr|Esq|Ph\.?D)\.?|[A-Z.]{2,4})$/;
+
+/**
+ * "Mia Okafor" for "Okafor, Mia". Any other name stays as it is, such as "Acme, Inc." or "Jonas Berg, Sales".
+ * @param {string} name
+ */
+export function givenFirst(name) {
+  const [, family, given, note = ''] = name.match(FAMILY_FIRST) ?? [];
+  return family && !NO_GIVEN_NAME.test(given.replace(/^(.)\.$/, '$1')) ? `${given} ${family}${note}` : name;
+}
+
+/** @param {string[]} names */
+export const nameList = names => names.map(givenFirst)
+  .join(names.some(name => givenFirst(name).includes(',')) ? '; ' : ', ');
+
+/**
+ * A header that lacks the quotes around such a name is parsed as two people, the first without an address.
+ * @param {?Person[]} [people]
+ * @returns {Person[]}
+ */
+export const rejoined = people => (people ?? []).flatMap((person, i, all) => {
+  const isHalf = (/** @type {number} */ at) =>
+    all[at] && !all[at].email?.includes('@') && all[at + 1]?.name && all[at + 1].email?.includes('@');
+  if (isHalf(i)) return [];
+  return isHalf(i - 1) ? {...person, name: `${all[i - 1].name || all[i - 1].email}, ${person.name}`} : person;
+});
