@@ -2,12 +2,16 @@
 import {markSeen} from './actions.js';
 import {editDraft} from './answers.js';
 import {downloadUrl} from './body.js';
-import {avatar, blank, commandButton, fill, h, icon, iconButton, nameOf} from './dom.js';
+import {avatar, blank, commandButton, fill, h, icon, iconButton, spokenName} from './dom.js';
 import {folderById} from './folders.js';
 import {ownAccount} from './jmap.js';
 import {actionButtons, isMe} from './list.js';
-import {SENT_BY, headerList, loadMessage, messageBody} from './message.js';
+import {drawGathered, gather, openAt} from './long-thread.js';
+import {SENT_BY, headerList, messageBody} from './message.js';
+import {nameList, rejoined} from './names.js';
+import {messageMarks} from './one-message.js';
 import {printConversation, startPrinting} from './print.js';
+import {readAhead, takeMessage} from './read-ahead.js';
 import {isScheduled, scheduledNotice} from './scheduled.js';
 import {isNewSubject} from './subjects.js';
 import {emailsOf, knowsThread, threadEvents, view} from './threads.js';
@@ -32,8 +36,7 @@ function sentBy(email, listed) {
 }
 
 function details(email, senders) {
-  const listOf = people => people?.map(person => isMe(person) ? t('me') : nameOf(person))
-    .join(people.some(person => person.name?.includes(',')) ? '; ' : ', ');
+  const listOf = people => nameList(rejoined(people).map(person => isMe(person) ? t('me') : spokenName(person)));
   const [to, cc] = [listOf(email.to), listOf(email.cc)];
   const names = [to && t('toNames', {names: to}), cc && `${t('cc')}: ${cc}`,
     senders?.length && `${t('sentBy')}: ${listOf(senders)}`].filter(Boolean).join(' · ');
@@ -44,13 +47,13 @@ function details(email, senders) {
 
 function message(listed, unfolded) {
   const {accountId} = view;
-  const sender = listed.from?.[0];
+  const [sender] = rejoined(listed.from);
   const draft = listed.keywords.$draft;
   const scheduled = isScheduled(accountId, listed);
   const content = h('div.content');
   const toggle = h('button.sender', {'aria-expanded': 'false', onclick: () => unfold(toggle.ariaExpanded === 'false')},
-    h('span.line', h('bdi.names', nameOf(sender)), draft && h('span.draft', t('draft')),
-      sender?.name && h('bdi.address', sender.email),
+    h('span.line', h('bdi.names', spokenName(sender)), draft && h('span.draft', t('draft')),
+      sender?.name && h('bdi.address', sender.email), h('span.marks'),
       h('time.short', {datetime: listed.receivedAt}, shortDate(listed.receivedAt)),
       h('time.long', {datetime: listed.receivedAt}, longDate(listed.receivedAt))),
     h('bdi.preview', listed.preview));
@@ -68,7 +71,7 @@ function message(listed, unfolded) {
     if (!open || content.ariaBusy || content.hasChildNodes()) return;
     content.ariaBusy = 'true';
     try {
-      const email = await loadMessage(accountId, listed.id);
+      const email = await takeMessage(accountId, listed.id);
       const notice = scheduled ? [await scheduledNotice(listed.id, editDraft)] : [];
       content.replaceChildren(details(email, sentBy(email, listed)), ...notice, await messageBody(email));
       article.toggleAttribute('data-reply-all', hasOtherRecipients(email));
@@ -126,11 +129,14 @@ function conversation(pane, threadId) {
     }
     emails.forEach((email, i) => articles.get(email.id).querySelector('.new-subject').hidden =
       !i || !isNewSubject(email.subject, emails[i - 1].subject));
+    emails.forEach(email => fill(articles.get(email.id).querySelector('.marks'), messageMarks(email)));
     drawAnswers();
     if (first && emails.length) {
       if (!document.activeElement.checkVisibility() || document.activeElement === document.body) title.focus();
-      if (emails.length > 5) messages.querySelector('.unfolded').scrollIntoView({block: 'center'});
+      gather(messages, emails);
+      if (emails.length > 1) openAt(scroller, messages.querySelector('.unfolded'));
     }
+    drawGathered(messages);
     const maySetSeen = email =>
       Object.keys(email.mailboxIds).some(id => folderById(view.accountId, id)?.myRights.maySetSeen);
     markSeen(added.filter(maySetSeen));
@@ -140,6 +146,7 @@ function conversation(pane, threadId) {
 export function startReading(pane) {
   let shown;
   let draw;
+  const whenIdle = () => pane.querySelector('.content[aria-busy]') || readAhead();
   const follow = () => {
     if (shown !== view.open) {
       const left = shown;
@@ -150,7 +157,10 @@ export function startReading(pane) {
       if (!shown && left && hadFocus) document.querySelector(`.row > a[data-key="${CSS.escape(left)}"]`)?.focus();
     }
     draw?.();
+    whenIdle();
   };
+  // Later, so that the open message has taken its frame.
+  pane.addEventListener('loaded', () => setTimeout(whenIdle));
   startPrinting();
   threadEvents.addEventListener('change', follow);
   follow();

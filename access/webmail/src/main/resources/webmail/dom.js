@@ -1,4 +1,5 @@
 // Builds elements. Text only ever becomes text nodes; the content policy forbids parsing HTML from strings.
+import {givenFirst} from './names.js';
 import {t} from './words.js';
 
 /** h('a.row.unread', {href, onclick}, 'text', child). Attributes may be left out; false and null are skipped. */
@@ -69,20 +70,26 @@ export const logo = () => brand.logo ? h('img.own-logo', {src: brand.logo, alt: 
 
 export const nameOf = person => person?.name?.trim() || person?.email || t('unknownSender');
 
+/** For the sender or recipient of a mail. */
+export const spokenName = person => givenFirst(nameOf(person));
+
 /** Initials, in a colour that stays with the address. */
 export function avatar(person) {
-  const words = nameOf(person).replace(/@.*/, '').match(/[\p{L}\p{N}]+/gu) ?? ['?'];
+  const words = spokenName(person).replace(/@.*/, '').match(/[\p{L}\p{N}]+/gu) ?? ['?'];
   const hue = [...person?.email?.toLowerCase() ?? ''].reduce((sum, c) => (sum * 31 + c.codePointAt(0)) % 9973, 0) % 7;
   const initials = words.slice(0, 2).map(word => [...word][0]).join('').toUpperCase();
   return h(`span.avatar.hue${hue}`, {'aria-hidden': 'true', 'data-initials': initials});
 }
 
-const toasts = document.body.appendChild(h('div.toasts', {role: 'status'}));
+const toasts = document.body.appendChild(h('div.toasts', {role: 'status', 'aria-atomic': 'false'}));
 
-/** Says what happened, for a while; the next toast replaces it. */
+/** Says what happened, for a while; the next toast replaces it, unless its action is a button such as Undo. */
 export function toast(text, {action, failed, millis} = {}) {
-  const shown = h('div.toast', {class: failed && 'failed'}, h('span', text), action);
-  toasts.replaceChildren(shown);
+  const offers = action instanceof HTMLButtonElement;
+  const shown = h('div.toast', {class: [failed && 'failed', offers && 'offer']}, h('span', text), action);
+  if (offers) action.addEventListener('click', () => shown.remove());
+  toasts.querySelector('.toast:not(.offer)')?.remove();
+  toasts.append(shown);
   const leave = () => shown.matches(':hover, :focus-within') ? setTimeout(leave, 2000) : shown.remove();
   setTimeout(leave, millis ?? (action || failed ? 10_000 : 4000));
   return shown;
