@@ -5,9 +5,11 @@ import {spelledOut} from './conversation.js';
 import {nameOf, preference} from './dom.js';
 import {Draft} from './draft.js';
 import {PICTURE_TYPES, cidOf, loadEditor, parsed} from './editor.js';
+import {folderByRole} from './folders.js';
 import {parseMailto, replyRecipients, same} from './headers.js';
 import {Refusal, SHARING, call, ownAccount, session, sessionEvents} from './jmap.js';
 import {EMPTY_LINE, htmlSignature, textSignature} from './message-text.js';
+import {DraftConflict, loadCopy, recipientsOf, sourceOf} from './stored-draft.js';
 import {prefixed} from './subjects.js';
 import {escaped, htmlOfText, quoted} from './text-html.js';
 import {view} from './threads.js';
@@ -155,15 +157,16 @@ function forwardAttached({subject, blobId, size}) {
 
 export async function editDraft(id) {
   if (!await closeComposer({unlessEditing: id})) return;
-  const [email, shown, mine] = await Promise.all(
-    [loadEmail(ownAccount(), id), quotable(ownAccount(), id), identities(), loadEditor()]);
+  const [email, shown, mine, copy] = await Promise.all(
+    [loadEmail(ownAccount(), id), quotable(ownAccount(), id), identities(), loadCopy(id), loadEditor()]);
+  if (!copy?.keywords.$draft && !copy?.mailboxIds[folderByRole('drafts')?.id]) throw new DraftConflict(copy);
   if (shown.cut) throw new Refusal({detail: t('tooLongToEdit')});
   const draft = new Draft({
-    id,
+    // Other mail that was put into Drafts stays as it is.
+    copy: copy.keywords.$draft ? copy : null,
+    source: sourceOf(copy),
     identity: identityAmong(mine, email.from ?? []) ?? mine[0],
-    to: email.to ?? [],
-    cc: email.cc ?? [],
-    bcc: email.bcc ?? [],
+    ...recipientsOf(copy),
     subject: email.subject ?? '',
     text: shown.text,
     // Without the wrapper, or each edit would add one.

@@ -1,13 +1,15 @@
 // The window in which one writes. There is one at a time, and it saves by itself.
+import {editDraft} from './answers.js';
 import {fileLabel} from './body.js';
 import {confirmed} from './dialogs.js';
 import {fill, h, icon, iconButton, select, toast} from './dom.js';
 import {isAddress} from './headers.js';
-import {Refusal, call, ownAccount} from './jmap.js';
+import {Refusal, call, ownAccount, sessionEvents} from './jmap.js';
 import {MessageText} from './message-text.js';
 import {learnRecent, recipientField} from './recipients.js';
 import {route} from './route.js';
 import {chooseSendTime, delaySecondsMax, undoSeconds, unsend} from './scheduled.js';
+import {DraftConflict} from './stored-draft.js';
 import {longDate, t} from './words.js';
 
 const QUIET_MILLIS = 1500;
@@ -20,6 +22,7 @@ addEventListener('beforeunload', event => {
   if (document.querySelector('.composer') && (current.draft.unsaved || current.busy)) event.preventDefault();
 });
 document.addEventListener('visibilitychange', () => document.hidden && current?.save());
+sessionEvents.addEventListener('pushed', () => current?.check());
 addEventListener('hashchange', () => (route().thread || route().page || route().section) && current?.resize(true));
 
 export function compose(draft, identities) {
@@ -39,6 +42,8 @@ class Composer {
   #opener = document.activeElement;
   #files = h('ul.files', {'aria-label': t('attachments')});
   #problem = h('p.problem', {role: 'alert'});
+  #conflict = h('div.conflict', {role: 'alert'});
+  #latestConflict = null;
   #status = h('span.muted.saved');
   #sizer = h('span.wide');
   #named = new Set();
@@ -55,11 +60,14 @@ class Composer {
       .map(([name, label]) => recipientField(name, label, draft[name], () => this.#edited()));
     this.#identities = identities;
     this.#text = new MessageText(draft, file => this.#attachPicture(file), () => this.#edited());
-    draft.read = () => this.#text.value();
+    draft.read = () => {
+      const [to, cc, bcc] = this.#fields.map(field => field.read());
+      return {...this.#text.value(), recipients: {to, cc, bcc}};
+    };
     const title = draft.inReplyTo ? t(draft.cc.length ? 'replyAll' : 'reply')
       : draft.source ? t('forward') : t('write');
     this.#controls = h('fieldset', this.#headers(identities), this.#text.element, this.#files, this.#problem,
-      h('div.composer-tools', this.#text.bar, this.#foot()));
+      this.#conflict, h('div.composer-tools', this.#text.bar, this.#foot()));
     this.#element = h('section.composer', {
       role: 'dialog',
       'aria-label': title,
@@ -163,8 +171,8 @@ class Composer {
       },
     });
     return h('div.composer-foot',
-      h('button.primary', {onclick: () => this.#send()}, icon('sent'), t('send')),
-      delaySecondsMax() > 0 && iconButton('scheduled', t('later'), {onclick: () => this.#sendLater()}),
+      h('button.primary.sends', {onclick: () => this.#send()}, icon('sent'), t('send')),
+      delaySecondsMax() > 0 && iconButton('scheduled', t('later'), {class: 'sends', onclick: () => this.#sendLater()}),
       iconButton('attach', t('attach'), {onclick: () => picker.click()}), picker, this.#text.toggle,
       this.#status,
       iconButton('trash', t('discard'), {onclick: () => this.#discard()}));
@@ -225,11 +233,47 @@ class Composer {
   }
 
   async save() {
-    if (this.busy || current !== this || !this.draft.unsaved) return;
+    if (this.busy || current !== this || !this.draft.unsaved || this.#latestConflict) return;
     this.#unsavedSince = null;
     this.#status.textContent = t('saving');
     const saved = await this.#showingRefusal(() => this.draft.save());
     if (!this.busy) this.#status.textContent = saved && !this.draft.unsaved ? t('saved') : '';
+  }
+
+  /** Looks whether the draft was changed or sent elsewhere. */
+  async check() {
+    if (this.busy) return;
+    try {
+      await this.draft.check();
+      this.#showConflict(null);
+    } catch (failure) {
+      if (failure instanceof DraftConflict) this.#showConflict(failure);
+      else if (!(failure instanceof Refusal)) throw failure;
+    }
+  }
+
+  /** Nothing is saved or sent until the writer has chosen. */
+  #showConflict(conflict) {
+    this.#latestConflict = conflict;
+    this.#element.querySelectorAll('.sends').forEach(button => button.disabled = Boolean(conflict));
+    if (conflict) this.#status.textContent = '';
+    const changed = conflict?.kind === 'changed';
+    fill(this.#conflict, conflict && [h('p', conflict.message),
+      h('button', {onclick: () => this.#giveWay()}, changed ? t('draft.openNewer') : t('draft.drop')),
+      h('button', {onclick: () => this.#keep()}, changed ? t('draft.keep') : t('draft.keepAsNew'))]);
+  }
+
+  async #giveWay() {
+    const {kind, newerId} = this.#latestConflict;
+    await this.#finish('', () => {});
+    if (kind === 'changed') await editDraft(newerId);
+  }
+
+  async #keep() {
+    if (!await this.#showingRefusal(() => this.draft.keep(this.#latestConflict))) return;
+    this.#showConflict(null);
+    this.#text.focus();
+    await this.save();
   }
 
   /** Resolves to whether the step succeeded. */
@@ -239,7 +283,8 @@ class Composer {
       return true;
     } catch (failure) {
       if (!(failure instanceof Refusal)) throw failure;
-      this.#problem.textContent = failure.message;
+      if (failure instanceof DraftConflict) this.#showConflict(failure);
+      else this.#problem.textContent = failure.message;
       return false;
     }
   }
@@ -271,7 +316,7 @@ class Composer {
     return this.#finish(t('saving'), async () => {
       await Promise.all(this.draft.attachments.map(each => each.upload));
       await this.draft.save();
-      if (this.draft.id) toast(t('saved'));
+      if (this.draft.id && !this.#latestConflict) toast(t('saved'));
     });
   }
 
@@ -311,5 +356,6 @@ class Composer {
     await unsend(submissionId);
     this.draft.unsent();
     if (await closeComposer()) compose(this.draft, this.#identities);
+    await current.save();
   }
 }

@@ -1,14 +1,18 @@
 // A message that is being written, and its copy in Drafts. An email cannot change, so each save replaces the last.
 import {needFolder} from './folders.js';
-import {isAddress, same} from './headers.js';
+import {same} from './headers.js';
 import {CORE, MAIL, Refusal, call, ownAccount, request, served, session} from './jmap.js';
 import {refresh} from './push.js';
+import {
+  destroyDraft, leavesOf, loadCopy, recipientHeaders, replaceCopy, requireCurrent, sourceHeader,
+} from './stored-draft.js';
 import {size, t} from './words.js';
 
 const utcDate = date => date.toISOString().replace(/\.\d+/, '');
 
 export class Draft {
-  id = null;
+  /** What the server has of it, as stored-draft.js reads it. */
+  copy = null;
   identity = null;
   to = [];
   cc = [];
@@ -27,7 +31,7 @@ export class Draft {
   /** The same for the pictures in the text, with `cid`, and `url` if without `file`. Deleted ones stay, for undo. */
   pictures = [];
 
-  /** Set by the composer: gives {text, html, cids} as they are now. */
+  /** Set by the composer: gives {text, html, cids, recipients} as they are now, with what is still being typed. */
   read;
 
   /** {accountId, id, keyword, marked}: the email that gets $answered or $forwarded, unless it has that. */
@@ -40,6 +44,10 @@ export class Draft {
 
   constructor(fields) {
     Object.assign(this, fields);
+  }
+
+  get id() {
+    return this.copy?.id ?? null;
   }
 
   get unsaved() {
@@ -97,6 +105,29 @@ export class Draft {
     return this.#inTurn(async () => this.unsaved && !await this.#wasSent() && this.#store());
   }
 
+  /** Rejects with a DraftConflict if it was changed, sent or removed elsewhere. So do saving and sending. */
+  check() {
+    const done = this.#queue.then(async () => this.copy && !await this.#wasSent() && requireCurrent(this.copy));
+    this.#queue = done.catch(() => {});
+    return done;
+  }
+
+  /** Ends a conflict: this version will replace a newer draft, or else be a new message. */
+  keep({newerId}) {
+    return this.#inTurn(async () => {
+      const newer = newerId && await loadCopy(newerId);
+      if (newerId && !newer) await requireCurrent(this.copy);
+      // The blobs of the attachments went with the old copy.
+      const leaves = newer ? leavesOf(newer.bodyStructure) : [];
+      for (const part of this.#parts.filter(each => !each.file)) {
+        const at = leaves.findIndex(each => each.name === part.name && each.size === part.size);
+        if (at >= 0) part.blobId = leaves.splice(at, 1)[0].blobId;
+      }
+      this.copy = newer?.keywords.$draft ? newer : null;
+      this.edited();
+    });
+  }
+
   discard() {
     return this.#inTurn(async () => {
       if (this.id) await destroyDraft(this.id);
@@ -115,9 +146,9 @@ export class Draft {
       const until = when instanceof Date ? utcDate(when) : null;
       const sent = await needFolder('sent');
       const waiting = until ? await needFolder('scheduled') : sent;
-      await this.#store(until);
-      // Should it stay or become a draft, it must lose that date.
-      if (until) this.edited();
+      await this.#store({sending: true, date: until});
+      // Should it stay or become a draft, it must lose that date, and name its source again.
+      if (until || this.source) this.edited();
       this.#sendingUnanswered = true;
       const [{created}] = await call(ownAccount(), ['EmailSubmission/set', {
         create: {it: {
@@ -166,46 +197,42 @@ export class Draft {
     return this.#sendingUnanswered;
   }
 
-  /** @param [date] that it is to show, if not now */
-  async #store(date) {
+  /** The date is the one that it is to show, if not now. */
+  async #store({sending, date} = {}) {
     await Promise.all(this.pictures.map(each => each.upload));
+    // A hidden page may be closing, and have time for one request only.
+    if (this.copy && (sending || !document.hidden)) await requireCurrent(this.copy);
     const edits = this.#edits;
-    const {cids, ...body} = this.read();
+    const {cids, recipients, ...body} = this.read();
     Object.assign(this, body);
     const attached = [...this.pictures.filter(each => cids.includes(each.cid)), ...this.attachments]
       .filter(each => each.blobId);
-    const replaced = this.id;
-    this.id = await this.#create(attached, date).catch(async failure => {
+    const headers = {...recipientHeaders(recipients), ...!sending && this.source && sourceHeader(this.source)};
+    const replace = async () => replaceCopy(this.copy, await this.#email(headers, attached, date));
+    this.copy = await replace().catch(async failure => {
       // The server keeps uploads only for a while.
       const lost = attached.filter(each => each.file && failure.problem?.type === 'blobNotFound');
       if (!lost.length) throw failure;
       for (const attachment of lost) await upload(attachment);
-      return this.#create(attached, date);
+      return replace();
     });
     this.#savedEdits = edits;
-    // Only now that the new copy exists does the old one go, and with it the blobs of its attachments.
-    if (attached.length) {
-      const [{list}] = await call(ownAccount(), ['Email/get', {ids: [this.id], properties: ['bodyStructure'],
-        bodyProperties: ['blobId', 'subParts']}]);
-      const leaves = part => part.subParts?.flatMap(leaves) ?? [part];
-      list.flatMap(email => leaves(email.bodyStructure)).slice(-attached.length)
-        .forEach((part, i) => attached[i].blobId = part.blobId);
-    }
-    if (replaced && replaced !== this.id) await destroyDraft(replaced);
+    // The blobs of the attachments went with the old copy.
+    const leaves = leavesOf(this.copy.bodyStructure).slice(-attached.length);
+    attached.forEach((each, i) => each.blobId = leaves[i].blobId);
   }
 
-  async #create(attached, date) {
-    const valid = people => people.filter(each => isAddress(each.email));
+  async #email(given, attached, date) {
     const headers = {
       from: [{name: this.identity.name || null, email: this.identity.email}],
       replyTo: this.identity.replyTo,
-      to: valid(this.to),
-      cc: valid(this.cc),
-      bcc: valid(this.bcc),
+      ...given,
+      // It names the sender's domain, so another sender needs a new one.
+      messageId: same(this.copy?.from?.[0] ?? {}, this.identity) ? this.copy.messageId : null,
       inReplyTo: this.inReplyTo,
       references: this.references,
     };
-    const [{created}] = await call(ownAccount(), ['Email/set', {create: {draft: {
+    return {
       ...Object.fromEntries(Object.entries(headers).filter(([, value]) => value?.length)),
       mailboxIds: {[(await needFolder('drafts')).id]: true},
       keywords: {$draft: true, $seen: true},
@@ -216,18 +243,11 @@ export class Draft {
       attachments: attached.map(({blobId, name, type, cid}) =>
         ({blobId, name, type, cid, disposition: cid ? 'inline' : 'attachment'})),
       ...date && {sentAt: date, receivedAt: date},
-    }}}]);
-    return created.draft.id;
+    };
   }
 }
 
 const asDocument = html => `<!DOCTYPE html>\n<html><body dir="auto">${html}</body></html>\n`;
-
-/** Unless it has been sent meanwhile, perhaps from another tab: it keeps its id in Sent. */
-async function destroyDraft(id) {
-  const [{list}] = await call(ownAccount(), ['Email/get', {ids: [id], properties: ['keywords']}]);
-  if (list[0]?.keywords.$draft) await call(ownAccount(), ['Email/set', {destroy: [id]}]);
-}
 
 async function upload(attachment) {
   const url = served(session.uploadUrl, {accountId: ownAccount()});

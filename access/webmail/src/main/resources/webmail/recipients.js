@@ -68,7 +68,7 @@ function suggestionsFor(text, taken, contacts) {
 const addressLine = ({email, members}) =>
   members ? members.slice(0, 3).map(nameOf).join(', ') + (members.length > 3 ? ` +${members.length - 3}` : '') : email;
 
-/** Edits `people` in place. Returns the element, and `commit`, which takes in what is typed so far. */
+/** Edits `people` in place. `commit` takes in what is typed so far; `read` gives the people with it. */
 export function recipientField(name, label, people, edited) {
   let suggestions = [];
   let contacts = [];
@@ -135,6 +135,7 @@ export function recipientField(name, label, people, edited) {
     clearTimeout(timer);
     if (/@[^"]*[,;]\s*$/.test(input.value)) return commit();
     suggest();
+    edited();
     const text = input.value.trim();
     if (text.length < 2) return;
     const learnContacts = () => quietly(findRecipients(text).then(found => {
@@ -169,5 +170,5 @@ export function recipientField(name, label, people, edited) {
 
   drawChips();
   const element = h('div.header', h('label', {for: input.id}, label), h('div.recipients', chips, input, options));
-  return {element, input, commit};
+  return {element, input, commit, read: () => [...people, ...parseAddresses(input.value)]};
 }

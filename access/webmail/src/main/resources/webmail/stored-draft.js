@@ -1,0 +1,101 @@
+// @ts-check
+// A draft's copy on the server. Each save replaces it under the same Message-ID, by which other windows find it again.
+import {isAddress} from './headers.js';
+import {Refusal, batchSize, call, ownAccount, resultOf} from './jmap.js';
+import {t} from './words.js';
+
+/** @typedef {import('./headers.js').Person} Person */
+/** @typedef {{id: string, threadId: string, messageId: ?string[], from: ?Person[]} & Record<string, any>} Copy */
+/** @typedef {{accountId: string, id: string, keyword: string, marked?: boolean}} Source */
+
+const SOURCE = 'header:X-Posthouse-Draft-Source:asText';
+const RECIPIENTS = [['to', 'To'], ['cc', 'Cc'], ['bcc', 'Bcc']]
+  .map(([name, field]) => [name, `header:${field}:asGroupedAddresses`]);
+const COPY = {
+  properties: ['threadId', 'messageId', 'from', 'keywords', 'mailboxIds', 'receivedAt', 'bodyStructure', SOURCE,
+    ...RECIPIENTS.map(([, property]) => property)],
+  bodyProperties: ['blobId', 'name', 'size', 'subParts'],
+};
+
+/** Another window or program has changed, sent or removed the draft. */
+export class DraftConflict extends Refusal {
+  /** @param {Copy} [newer] what has taken its place */
+  constructor(newer) {
+    const kind = !newer ? 'gone' : newer.keywords.$draft ? 'changed' : 'sent';
+    super({detail: t(`draft.${kind}`)});
+    this.kind = kind;
+    this.newerId = newer?.id;
+  }
+}
+
+/** @type {(id: string) => Promise<Copy | undefined>} */
+export const loadCopy = async id => (await call(ownAccount(), ['Email/get', {ids: [id], ...COPY}]))[0].list[0];
+
+/** @type {(part: any) => {blobId: string, name: ?string, size: number}[]} */
+export const leavesOf = part => part.subParts?.flatMap(leavesOf) ?? [part];
+
+/** What is no address is stored as the name of an empty group. @param {Record<string, Person[]>} lists */
+export const recipientHeaders = lists => Object.fromEntries(RECIPIENTS.map(([list, property]) => [property,
+  lists[list].map(({name, email}) => isAddress(email) ? {name: null, addresses: [{name, email}]}
+    : {name: name ? `${name} <${email}>` : email, addresses: []})]));
+
+/** @param {Copy} copy */
+export const recipientsOf = copy => Object.fromEntries(RECIPIENTS.map(([list, property]) => [list,
+  (copy[property] ?? []).flatMap((/** @type {{name: ?string, addresses: Person[]}} */ {name, addresses}) =>
+    addresses.length || !name || /^undisclosed.recipients$/i.test(name) ? addresses : {name: null, email: name})]));
+
+/** @param {Source} source */
+export const sourceHeader = ({keyword, accountId, id, marked}) =>
+  ({[SOURCE]: `${keyword} ${accountId} ${id}${marked ? ' marked' : ''}`});
+
+/** @type {(copy: Copy) => ?Source} */
+export function sourceOf(copy) {
+  const [, keyword, accountId, id, marked] = copy[SOURCE]?.match(/^(\$answered|\$forwarded) (\S+) (\S+)( marked)?$/) ?? [];
+  return keyword ? {keyword, accountId, id, marked: Boolean(marked)} : null;
+}
+
+/** @type {(copy: Copy, exceptId?: string) => Promise<Copy | undefined>} */
+async function successorOf({threadId, messageId}, exceptId) {
+  const [{list: [thread]}] = await call(ownAccount(), ['Thread/get', {ids: [threadId]}]);
+  if (!thread || !messageId) return undefined;
+  /** @type {Copy[]} */
+  const emails = (await call(ownAccount(),
+    ['Email/get', {ids: thread.emailIds.slice(-batchSize()), properties: ['messageId', 'keywords']}]))[0].list;
+  const copies = emails.filter(each => each.id !== exceptId && each.messageId?.[0] === messageId[0]);
+  return copies.find(each => !each.keywords.$draft) ?? copies.at(-1);
+}
+
+/** Throws a {@link DraftConflict} unless the copy is still a draft. @param {Copy} copy */
+export async function requireCurrent(copy) {
+  const [{list: [found]}] = await call(ownAccount(), ['Email/get', {ids: [copy.id], properties: ['keywords']}]);
+  if (!found?.keywords.$draft) throw new DraftConflict(found ?? await successorOf(copy));
+}
+
+/**
+ * Stores an email and destroys the old copy in one request, so that a reload cannot leave both.
+ * @type {(old: ?Copy, email: object) => Promise<Copy>}
+ */
+export async function replaceCopy(old, email) {
+  const optional = {optional: true};
+  const [{created}, {list: [stored]}, , , removal] = await call(ownAccount(),
+    ['Email/set', {create: {draft: email}}],
+    ['Email/get', {ids: ['#draft'], ...COPY}],
+    ...old ? [
+      ['Email/get', {ids: [old.id], properties: ['keywords']}],
+      // A reference to nothing fails its call (RFC 8620, 3.7). So only a draft goes, and only if the new one is there.
+      ['Core/echo', {ids: [old.id], '#new': resultOf(0, 'Email/set', '/created/draft/id'),
+        '#isDraft': resultOf(2, 'Email/get', '/list/0/keywords/$draft')}, optional],
+      ['Email/set', {'#destroy': resultOf(3, 'Core/echo', '/ids')}, optional],
+    ] : []);
+  // Of two windows that save at once, the one that destroyed the old copy wins. A repeated request finds no rival.
+  const rival = old && !removal?.destroyed?.length && await successorOf(old, created.draft.id);
+  if (!rival && stored) return stored;
+  await destroyDraft(created.draft.id);
+  throw new DraftConflict(rival || undefined);
+}
+
+/** Unless it has been sent meanwhile: it keeps its id in Sent. @param {string} id */
+export async function destroyDraft(id) {
+  const [{list}] = await call(ownAccount(), ['Email/get', {ids: [id], properties: ['keywords']}]);
+  if (list[0]?.keywords.$draft) await call(ownAccount(), ['Email/set', {destroy: [id]}]);
+}
