@@ -59,7 +59,8 @@ class Composer {
     this.#fields = [['to', t('to')], ['cc', t('cc')], ['bcc', t('bcc')]]
       .map(([name, label]) => recipientField(name, label, draft[name], () => this.#edited()));
     this.#identities = identities;
-    this.#text = new MessageText(draft, file => this.#attachPicture(file), () => this.#edited());
+    this.#text = new MessageText(draft, file => this.#attachPicture(file), () => this.#edited(),
+      text => this.#problem.textContent = text);
     draft.read = () => {
       const [to, cc, bcc] = this.#fields.map(field => field.read());
       return {...this.#text.value(), recipients: {to, cc, bcc}};
@@ -77,7 +78,7 @@ class Composer {
       iconButton('close', t('saveAndClose'), {onclick: () => this.close()})), this.#controls);
     // Before the editor sees them. A copied table comes with a picture of itself, but also with text.
     this.#element.addEventListener('paste',
-      event => event.clipboardData.getData('text') || this.#take(event, event.clipboardData.files), true);
+      event => event.clipboardData.getData('text').trim() || this.#take(event, event.clipboardData.files), true);
     this.#element.addEventListener('drop',
       event => event.dataTransfer.types.includes('text/html') || this.#take(event, event.dataTransfer.files), true);
     this.resize(false);

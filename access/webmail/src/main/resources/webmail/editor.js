@@ -1,13 +1,16 @@
 // @ts-check
 // The editor for formatted text: Squire, with DOMPurify in front of it. It is part of this page, so what enters it
 // loses all that could run, load from elsewhere, or reach the page's own styles.
-import {h} from './dom.js';
+import {h, toast} from './dom.js';
+import {rtfPictures} from './rtf-pictures.js';
+import {t} from './words.js';
 
 /**
  * Where an editor's pictures are. Without them, it keeps data: addresses.
  * @typedef {object} Pictures
  * @property {(cid: string) => string | undefined} url shows an attached picture
  * @property {(file: File) => string | undefined} attach returns the picture's Content-ID, unless it was refused
+ * @property {(text: string) => void} warn says that some could not be pasted
  */
 
 export const PICTURE_TYPES = ['image/png', 'image/jpeg', 'image/gif', 'image/webp'];
@@ -102,6 +105,8 @@ export class Editor {
   #pictures;
   /** @type {Map<string, string | undefined>} Content-IDs by data: address. */
   #attached = new Map();
+  #loading = false;
+  #pastedRtf = '';
 
   /**
    * @param {string} label
@@ -115,8 +120,9 @@ export class Editor {
       classNames: {color: 'text-color', fontFamily: 'text-font', fontSize: 'text-size', highlight: 'text-highlight'},
       tagAttributes: {blockquote: {type: 'cite', style: QUOTE_STYLE}},
       undo: {documentSizeThreshold: 200_000, undoLimit: 20},
-      sanitizeToDOMFragment: html => this.prepared(html),
+      sanitizeToDOMFragment: html => this.#loading ? this.prepared(html) : this.#pasted(html),
     });
+    this.element.addEventListener('paste', event => this.#pastedRtf = event.clipboardData?.getData('text/rtf') ?? '', true);
     // Undo and redo assign to innerHTML, which takes only Trusted Types. The inputs mark the selection.
     const restore = this.squire._setRawHTML.bind(this.squire);
     this.squire._setRawHTML = html => restore(/** @type {any} */ (purify.sanitize(html, {
@@ -138,7 +144,9 @@ export class Editor {
 
   /** @param {string} html */
   load(html) {
+    this.#loading = true;
     this.squire.setHTML(html);
+    this.#loading = false;
     this.#choosePaper();
   }
 
@@ -147,7 +155,27 @@ export class Editor {
    * @param {string} html
    */
   prepared(html) {
+    return this.#withPictures(parsed(html));
+  }
+
+  /** @param {string} html */
+  #pasted(html) {
     const fragment = parsed(html);
+    const images = [...fragment.querySelectorAll('img')];
+    const local = images.filter(image => !image.matches('[src], [data-cid], [data-outside]'));
+    const found = local.length ? rtfPictures(this.#pastedRtf) : [];
+    this.#pastedRtf = '';
+    // Only their order tells which is which.
+    [local, images].find(list => list.length === found.length)
+      ?.forEach((image, i) => local.includes(image) && image.setAttribute('src', found[i]));
+    const content = this.#withPictures(fragment);
+    const count = images.length - content.querySelectorAll('img').length;
+    if (count) (this.#pictures?.warn ?? toast)(t('picturesNotPasted', {count}));
+    return content;
+  }
+
+  /** @param {DocumentFragment} fragment */
+  #withPictures(fragment) {
     for (const image of fragment.querySelectorAll('img')) {
       const source = image.dataset.outside ?? image.getAttribute('src') ?? '';
       image.alt ||= '';

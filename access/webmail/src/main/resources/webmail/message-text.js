@@ -40,12 +40,13 @@ export class MessageText {
    * @param {any} draft its `html` is null for plain text
    * @param {(file: File) => string | undefined} attach takes a picture, and returns its Content-ID
    * @param {() => void} edited
+   * @param {(text: string) => void} warn
    */
-  constructor(draft, attach, edited) {
+  constructor(draft, attach, edited, warn) {
     this.#draft = draft;
     this.#edited = edited;
     this.#plain = h('textarea', {'aria-label': t('messageText'), dir: 'auto', oninput: () => edited()});
-    this.#editor = new Editor(t('messageText'), {attach, url: cid => this.#url(cid)});
+    this.#editor = new Editor(t('messageText'), {attach, warn, url: cid => this.#url(cid)});
     /** @type {HTMLElement} */
     this.bar = formatBar(this.#editor);
     this.toggle = formatButton('formatting', {onclick: () => this.#switch()});
