@@ -23,12 +23,14 @@ const BEYOND_ITS_BOX =
 /** The parts of a shorthand with a variable in it are empty. */
 const FROM_ELSEWHERE = /(url|image-set|var)\(|^$/;
 const COLOURED = '[bgcolor], [style^=color], [style*=" color:"], [style*=background]:not([class^=squire])';
+const LAYOUT = ':is(table, div[style]):not(.formatted :is(table, div[style]) *)';
 const CLEAN = {
   ALLOWED_TAGS: `a abbr address article aside b bdi bdo big blockquote br caption center cite code col colgroup dd del
     div dl dt em figcaption figure font footer h1 h2 h3 h4 h5 h6 header hr i img ins kbd li ol p pre q s samp section
-    small span strike strong sub sup table tbody td tfoot th thead tr tt u ul var wbr`.split(/\s+/),
+    small span strike strong sub sup table tbody td tfoot th thead tr tt u ul var wbr main nav`.split(/\s+/),
   ALLOWED_ATTR: `align alt bgcolor border cellpadding cellspacing class color colspan dir face height hidden href lang
-    rowspan size src start style type valign width data-cid data-outside data-quote`.split(/\s+/),
+    rowspan size src start style type valign width data-cid data-outside data-quote
+    background bordercolor clear hspace nowrap span vspace data-background`.split(/\s+/),
   ALLOW_DATA_ATTR: false,
   ALLOW_ARIA_ATTR: false,
 };
@@ -58,21 +60,31 @@ export function parsed(html) {
   for (const element of /** @type {NodeListOf<HTMLElement>} */ (fragment.querySelectorAll('*'))) {
     element.removeAttribute('class');
     const {style} = element;
+    const background = style.backgroundImage.match(/^url\("(.*)"\)$/)?.[1] ?? element.getAttribute('background')
+      ?? element.dataset.background ?? '';
+    ['background', 'data-background'].forEach(name => element.removeAttribute(name));
+    if (/^https?:\/\//i.test(background)) element.dataset.background = background;
     [...style].filter(name => BEYOND_ITS_BOX.test(name) || FROM_ELSEWHERE.test(style.getPropertyValue(name)))
       .forEach(name => style.removeProperty(name));
     const leadsNowhere = element.matches('a') && !/^(https?|mailto|tel):/i.test(element.getAttribute('href') ?? '');
-    if (leadsNowhere) element.replaceWith(...element.childNodes);
+    if (leadsNowhere) renamed(element, 'span').removeAttribute('href');
   }
-  // Squire would drop the element, and with it the centring.
-  for (const center of fragment.querySelectorAll('center')) {
-    const div = Object.assign(fragment.ownerDocument.createElement('div'), {align: 'center'});
-    center.replaceWith(div);
-    div.append(...center.childNodes);
-  }
+  // Squire would drop these elements, and with them their look.
+  fragment.querySelectorAll('center').forEach(each => renamed(each, 'div').setAttribute('align', 'center'));
+  fragment.querySelectorAll('main, nav').forEach(each => renamed(each, 'div'));
   for (const quote of fragment.querySelectorAll('blockquote[type=cite]:not([style])')) {
     quote.setAttribute('style', QUOTE_STYLE);
   }
   return fragment;
+}
+
+/** @type {(element: Element, tag: string) => Element} */
+function renamed(element, tag) {
+  const other = element.ownerDocument.createElement(tag);
+  for (const {name, value} of element.attributes) other.setAttribute(name, value);
+  element.replaceWith(other);
+  other.append(...element.childNodes);
+  return other;
 }
 
 /**
@@ -125,13 +137,12 @@ export class Editor {
     this.element.addEventListener('paste', event => this.#pastedRtf = event.clipboardData?.getData('text/rtf') ?? '', true);
     // Undo and redo assign to innerHTML, which takes only Trusted Types. The inputs mark the selection.
     const restore = this.squire._setRawHTML.bind(this.squire);
-    this.squire._setRawHTML = html => restore(/** @type {any} */ (purify.sanitize(html, {
-      ...CLEAN,
-      ADD_TAGS: ['input'],
-      ADD_ATTR: ['id'],
-      ALLOW_UNKNOWN_PROTOCOLS: true,
-      RETURN_TRUSTED_TYPE: true,
-    })));
+    const own = {...CLEAN, ADD_TAGS: ['input'], ADD_ATTR: ['id'], ALLOW_UNKNOWN_PROTOCOLS: true};
+    this.squire._setRawHTML = html => {
+      restore(/** @type {any} */ (purify.sanitize(html, {...own, RETURN_TRUSTED_TYPE: true})));
+      this.#restoreLayout(() => purify.sanitize(html, {...own, RETURN_DOM_FRAGMENT: true}));
+      return this.squire;
+    };
     this.squire.addEventListener('input', () => this.#choosePaper());
   }
 
@@ -147,7 +158,19 @@ export class Editor {
     this.#loading = true;
     this.squire.setHTML(html);
     this.#loading = false;
+    this.#restoreLayout(() => this.prepared(html));
+    this.squire.moveCursorToStart().saveUndoState();
     this.#choosePaper();
+  }
+
+  /**
+   * Squire adds a line to each block without text, which tears a designed message apart. This puts those parts back.
+   * @param {() => DocumentFragment} original
+   */
+  #restoreLayout(original) {
+    const changed = this.element.querySelectorAll(LAYOUT);
+    const parts = changed.length ? h('div.formatted', original()).querySelectorAll(LAYOUT) : [];
+    if (parts.length === changed.length) changed.forEach((each, i) => each.replaceWith(parts[i]));
   }
 
   /**
@@ -223,6 +246,10 @@ export class Editor {
       const {cid, outside} = image.dataset;
       if (cid || outside) image.setAttribute('src', outside ?? `cid:${cid}`);
       ['data-cid', 'data-outside', 'tabindex'].forEach(name => image.removeAttribute(name));
+    }
+    for (const element of /** @type {NodeListOf<HTMLElement>} */ (copy.querySelectorAll('[data-background]'))) {
+      element.style.backgroundImage = `url(${JSON.stringify(element.dataset.background)})`;
+      element.removeAttribute('data-background');
     }
     return copy;
   }

@@ -33,6 +33,12 @@ record QuotedHtml(String html, String text, Set<String> pictures, boolean cut) {
 
     private static final Pattern ELEMENT_NAME = Pattern.compile("(?:^|[\\s>])\\w");
 
+    /// A list of queries of which one holds in a desktop's reading pane.
+    private static final Pattern ON_DESKTOP = Pattern.compile("(?:@media |,)(?:only|all|screen|and| "
+            + "|\\( ?min-(?:device-)?width ?: ?[0-7]?\\d{1,2}(?:px)? ?\\)){1,20}+(?:,|$)");
+
+    private static final Pattern COLOUR = Pattern.compile("#?\\w{1,30}");
+
     private record Rule(String selector, String declarations, int specificity) {
         static int specificity(String selector) {
             int weight = selector.chars()
@@ -61,6 +67,8 @@ record QuotedHtml(String html, String text, Set<String> pictures, boolean cut) {
                     .sum();
             MimeMessage.charge(100 + 2 * chars, 6 * chars);
         }
+        colourToStyle(body, "bgcolor", "background-color");
+        colourToStyle(body, "text", "color");
         Element quoted = document.createElement("div");
         List.of("dir", "lang", "style").stream()
                 .filter(body::hasAttr)
@@ -74,6 +82,12 @@ record QuotedHtml(String html, String text, Set<String> pictures, boolean cut) {
         return new QuotedHtml(html, text, pictures, clean.cut());
     }
 
+    private static void colourToStyle(Element body, String attribute, String property) {
+        if (COLOUR.matcher(body.attr(attribute)).matches()) {
+            body.attr("style", property + ":" + body.attr(attribute) + ";" + body.attr("style"));
+        }
+    }
+
     private static Document parse(CleanHtml clean) {
         String html = clean.document(false);
         long tags = html.chars().filter(c -> c == '<').count();
@@ -81,7 +95,7 @@ record QuotedHtml(String html, String text, Set<String> pictures, boolean cut) {
         return Jsoup.parse(html);
     }
 
-    /// Only rules that hold on every screen, and only up to a limit of work: the others are left out.
+    /// Only rules that hold on a desktop, and only up to a limit of work: the others are left out.
     private static void inline(String sheet, Document document, long stepsMax) {
         long stepsLeft = Math.min(stepsMax, Budget.stepsLeft() / 3);
         PlainSelectors selectors = new PlainSelectors(document);
@@ -110,6 +124,12 @@ record QuotedHtml(String html, String text, Set<String> pictures, boolean cut) {
     /// The weakest first.
     private static List<Rule> rules(String sheet) {
         List<Rule> rules = new ArrayList<>();
+        addRules(sheet, rules);
+        rules.sort(Comparator.comparingInt(rule -> rule.specificity));
+        return rules;
+    }
+
+    private static void addRules(String sheet, List<Rule> rules) {
         for (Matcher rule = RULE.matcher(sheet); rule.lookingAt(); rule.region(rule.end(), sheet.length())) {
             String declarations = rule.group(2);
             if (!rule.group(1).contains("@media")) {
@@ -119,10 +139,10 @@ record QuotedHtml(String html, String text, Set<String> pictures, boolean cut) {
                         .filter(PlainSelectors.SYNTAX.asMatchPredicate())
                         .limit(RULES_MAX - rules.size())
                         .forEach(selector -> rules.add(new Rule(selector, declarations, Rule.specificity(selector))));
+            } else if (ON_DESKTOP.matcher(rule.group(1)).find()) {
+                addRules(declarations, rules);
             }
         }
-        rules.sort(Comparator.comparingInt(rule -> rule.specificity));
-        return rules;
     }
 
     /// With the address after each link that does not show it.
