@@ -216,7 +216,6 @@ class Composer {
   }
 
   #pressed(event) {
-    if (event.isComposing) return;
     if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) this.#send();
     else if (event.key === 'Escape') this.close();
   }

@@ -131,9 +131,9 @@ export function recipientField(name, label, people, edited) {
 
   const commit = () => input.value.trim() && add(parseAddresses(input.value));
 
-  function typed() {
+  function typed({isComposing}) {
     clearTimeout(timer);
-    if (/@[^"]*[,;]\s*$/.test(input.value)) return commit();
+    if (!isComposing && /@[^"]*[,;]\s*$/.test(input.value)) return commit();
     suggest();
     edited();
     const text = input.value.trim();

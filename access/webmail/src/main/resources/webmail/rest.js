@@ -2,6 +2,7 @@
 import {startDragging} from './actions.js';
 import {run} from './commands.js';
 import {startReading} from './conversation.js';
+import './input-method.js';
 import {startKeys} from './keys.js';
 import {startNotices} from './notices.js';
 import {startPush} from './push.js';
