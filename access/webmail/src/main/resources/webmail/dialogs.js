@@ -25,10 +25,31 @@ export function form(submit, ...children) {
   return element;
 }
 
+/** What an editor holds. Guests and members are no fields, but each has a button that names it. */
+const contentOf = editor => JSON.stringify([...editor.querySelectorAll('input, select, textarea, button.icon, img')]
+  .filter(each => !each.closest('.rule-preview')).map(each => [each.value, each.checked, each.ariaLabel, each.src]));
+
+/** Has Escape, a phone's Back and leaving the page ask before edits are lost. Returns the same for a button. */
+function guardEdits(editor, close) {
+  const before = contentOf(editor);
+  const isEdited = () => editor.isConnected && contentOf(editor) !== before;
+  const leave = async event => {
+    event.preventDefault();
+    if (!isEdited() || await confirmed(t('unsaved.title'), t('unsaved.text'), t('unsaved.discard'))) close();
+  };
+  const unload = event => isEdited() && event.preventDefault();
+  addEventListener('beforeunload', unload);
+  editor.addEventListener('close', () => removeEventListener('beforeunload', unload));
+  // A browser lets only every other `cancel` be refused.
+  editor.addEventListener('keydown', event => event.key === 'Escape' && leave(event));
+  editor.addEventListener('cancel', event => event.target === editor && event.cancelable && leave(event));
+  return leave;
+}
+
 /**
  * Shows what `content(close)` gives. Resolves to what is passed to `close`, or to undefined.
  * @param {(close: (result?: unknown) => void) => unknown} content
- * @param [look] its classes; a click beside an `editor` does not close it
+ * @param [look] its classes; a click beside an `editor` does not close it, and it asks before edits are lost
  */
 export function dialog(title, content, look = 'plain') {
   return new Promise(resolve => {
@@ -42,7 +63,8 @@ export function dialog(title, content, look = 'plain') {
       onclose: () => close(),
       onmousedown: event => event.target === element && !element.matches('.editor') && close(),
     }, h('div.sheet',
-      h('h2', h('bdi', title)), content(close), iconButton('close', t('close'), {onclick: () => close()})));
+      h('h2', h('bdi', title)), content(close), iconButton('close', t('close'), {onclick: event => leave(event)})));
+    const leave = element.matches('.editor') ? guardEdits(element, close) : () => close();
     document.body.append(element);
     element.showModal();
   });

@@ -1,6 +1,6 @@
 // @ts-check
 // The dialog in which an event is made or changed. It hands on only what the reader has changed.
-import {buttons, confirmed, dialog, form} from '../dialogs.js';
+import {buttons, dialog, form} from '../dialogs.js';
 import {checkbox, field, h, select} from '../dom.js';
 import {t} from '../words.js';
 import {account, calendars, hide, isHidden, titleOf} from './calendars.js';
@@ -129,17 +129,7 @@ export async function editEvent(given) {
     return true;
   }
 
-  let isEdited = false;
-  element.addEventListener('input', () => isEdited = true);
   const title = !chosen ? t('calendar.new') : isInvited ? summaryOf(chosen) : t('calendar.editEvent');
-  await dialog(title, close => {
-    const sheet = form(async () => await save() && close(), element, buttons(close, t('save')));
-    // Escape also closes lists of suggestions, so it is easily pressed once too often.
-    sheet.addEventListener('keydown', async (/** @type {KeyboardEvent} */ event) => {
-      if (event.key !== 'Escape' || !isEdited) return;
-      event.preventDefault();
-      if (await confirmed(t('calendar.discardTitle'), t('calendar.discardText'), t('calendar.discard'))) close();
-    });
-    return sheet;
-  }, 'broad.editor.calendar-editor');
+  await dialog(title, close => form(async () => await save() && close(), element, buttons(close, t('save'))),
+    'broad.editor.calendar-editor');
 }
