@@ -123,5 +123,11 @@ export function signIn() {
   document.body.append(cover);
   cover.showModal();
   askPassword(knows(outcome) ? t(outcome) : '');
-  return promise.then(() => cover.remove());
+  // The reader may be in the middle of a sentence, which must not become a password.
+  if (session.username) Object.assign(card.querySelector('h1'), {tabIndex: -1}).focus();
+  return promise.then(() => {
+    // Closing gives the focus back.
+    cover.close();
+    cover.remove();
+  });
 }
