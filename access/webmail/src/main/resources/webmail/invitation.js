@@ -2,7 +2,7 @@
 // The card for an invitation, and the reply to its organizer (RFC 6047).
 import {identities} from './answers.js';
 import {downloadUrl} from './body.js';
-import {h, icon, nameOf, toast} from './dom.js';
+import {fill, h, icon, nameOf, toast} from './dom.js';
 import {formatPeriod, formatTime, formatWeekdays} from './event-time.js';
 import {needFolder} from './folders.js';
 import {Refusal, call, ownAccount, request, served} from './jmap.js';
@@ -267,6 +267,12 @@ export async function eventCard(email, event) {
     notes.append(row('calendar', found));
     notes.hidden = !found.length;
   }));
+  const written = h('div.event-extras', note && h('p.lines', note));
+  Promise.all([import('./calendar/notes.js'), loadWords('calendar')]).then(([{extrasOf, shownNotes}]) => {
+    const extras = event.text && ['invitation', 'update', 'event'].includes(event.kind) ? extrasOf(event.text) : undefined;
+    fill(written, extras?.join && row('call', extras.join), note && row('drafts', shownNotes(note)),
+      extras?.files && row('attach', extras.files));
+  }).catch(console.warn);
   const file = {blobId: event.blobId, name: 'event.ics', type: 'text/calendar'};
   return h('div.event', {role: 'group', 'aria-label': t(`event.kind.${event.kind}`), 'data-kind': event.kind},
     h('div.event-head',
@@ -281,6 +287,6 @@ export async function eventCard(email, event) {
       : h('bdi', location)),
     who.length && row('public', who),
     notes,
-    note && h('p.lines', note),
+    written,
     event.canBeAnswered && !email.isAttached && await answerButtons(email, event, looked));
 }

@@ -10,6 +10,7 @@ import {editEvent} from './editor.js';
 import {answerOf, fetchItem, isPrivate, mayChange, removeEvent, saveEdit, summaryOf} from './events.js';
 import {leadLabel} from './fields.js';
 import {attendeesOf, leadsOf, organizerOf, says, startOf, value} from './item.js';
+import {attachmentList, joinButton, linked, shownNotes} from './notes.js';
 import {askScope} from './questions.js';
 import {isSimple, listOf} from './rule.js';
 import {ruleOf} from './series.js';
@@ -21,10 +22,6 @@ const ANSWERS = ['accepted', 'tentative', 'declined'];
 
 /** @type {(picture: string, ...content: unknown[]) => HTMLElement} */
 const row = (picture, ...content) => h('div.calendar-row', icon(picture), h('div', content));
-
-/** Web addresses become links. @param {string} text */
-const linked = text => text.split(/(https?:\/\/[^\s<>"]*[^\s<>".,;:!?)])/)
-  .map((part, i) => i % 2 ? h('a', {href: part, target: '_blank', rel: 'noopener noreferrer'}, part) : part);
 
 /** @param {import('./item.js').Person} person */
 function answerBadge({status = '', delivery = '', isUninvited}) {
@@ -59,6 +56,7 @@ export async function showEvent(chosen) {
   const [location, description, leads] = [value(event, 'location'), value(event, 'description'), leadsOf(event)];
   const answer = answerOf(chosen);
   const isCancelled = says(event, 'status', 'CANCELLED');
+  const [join, files] = [!isCancelled && joinButton(event), attachmentList(event)];
   const series = h('small');
   if (chosen.id) seriesNote(chosen).then(text => series.textContent = text, () => series.textContent = t('event.repeats'));
 
@@ -77,8 +75,10 @@ export async function showEvent(chosen) {
     isCancelled && h('p', h('span.badge.bad', t('event.kind.cancellation'))),
     row('scheduled', h('div', formatPeriod(locale, start, end)), series),
     location && row('place', h('bdi', linked(location))),
+    join && row('call', join),
     people(event),
-    description && row('drafts', h('p.calendar-notes', {tabindex: 0}, linked(description))),
+    description && row('drafts', h('div.calendar-notes', {tabindex: 0}, shownNotes(description))),
+    files && row('attach', files),
     leads.length > 0 && row('bell', leads.map(leadLabel).join(', ')),
     h('div.calendar-row', swatch(calendar), h('div', h('bdi', titleOf(calendar)),
       calendar.isShared && h('small', ` · ${calendar.owner}`), isPrivate(event) && h('small', ` · ${t('calendar.private')}`))),

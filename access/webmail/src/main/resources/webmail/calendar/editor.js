@@ -8,6 +8,7 @@ import {fetchItem, isGuest, isPrivate, loadZone, moveEvent, newHref, saveEdit, s
 import {reminderField, textField, timeFields} from './fields.js';
 import {guestFields} from './guests.js';
 import {Item, leadsOf, says, startOf, value} from './item.js';
+import {editableNotes} from './notes.js';
 import {askScope, mayLoseExceptions} from './questions.js';
 import {ruleField} from './rule-field.js';
 import {newItem, ruleOf, untilWall} from './series.js';
@@ -63,7 +64,7 @@ function editorFields(period, chosen, item) {
     (!chosen || item.main) && rule.element,
     place,
     account.schedules && guests.element,
-    field(t('calendar.notes'), h('textarea', {name: 'description', rows: 3}, value(event, 'description'))),
+    field(t('calendar.notes'), h('textarea', {name: 'description', rows: 3}, editableNotes(value(event, 'description')))),
   ];
   const isFree = chosen ? says(event, 'transp', 'TRANSPARENT') : isDate(period.start);
   const element = h('div.form', organizers,
