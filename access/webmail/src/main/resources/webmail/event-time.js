@@ -58,3 +58,15 @@ export function formatWeekdays(locale, days) {
   return numbers.includes(-1) ? ''
     : new Intl.ListFormat(locale).format(numbers.map(number => format.format(aMonday + number * DAY_MILLIS)));
 }
+
+/**
+ * A rule's weekdays are those of its own zone. Returns the reader's.
+ * @param {string} days such as "MO,WE"
+ * @param {string} [start] of an occurrence
+ * @param {string} [startDay] its date in the series' zone
+ */
+export function localWeekdays(days, start, startDay) {
+  if (!start?.endsWith('Z') || !startDay) return days;
+  const later = new Date(start).getDay() - new Date(startDay).getUTCDay() + 7;
+  return days.split(',').map(day => WEEKDAYS.includes(day) ? WEEKDAYS[(WEEKDAYS.indexOf(day) + later) % 7] : day).join();
+}

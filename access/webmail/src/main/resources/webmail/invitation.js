@@ -3,7 +3,7 @@
 import {identities} from './answers.js';
 import {downloadUrl} from './body.js';
 import {fill, h, icon, nameOf, toast} from './dom.js';
-import {formatPeriod, formatTime, formatWeekdays} from './event-time.js';
+import {formatPeriod, formatTime, formatWeekdays, localWeekdays} from './event-time.js';
 import {needFolder} from './folders.js';
 import {Refusal, call, ownAccount, request, served} from './jmap.js';
 import {quietly} from './push.js';
@@ -27,6 +27,7 @@ import {knows, locale, t} from './words.js';
  * @property {string} [description]
  * @property {string} [comment]
  * @property {string} [start] a date, a local time, or a time in UTC
+ * @property {string} [startDay] its date in the event's own zone
  * @property {string} [end]
  * @property {string} [unknownZone]
  * @property {{frequency: string, interval: number, days: string | null, count?: number, until?: string}} [repeats]
@@ -44,14 +45,14 @@ const ANSWERS = ['accepted', 'tentative', 'declined'];
 /** @type {(a?: Person, b?: Person) => boolean} */
 const same = (a, b) => Boolean(a?.email) && a?.email?.toLowerCase() === b?.email?.toLowerCase();
 
-/** @param {Pick<CalendarEvent, 'repeats' | 'isOccurrence'>} event */
-export function repetition({repeats, isOccurrence}) {
+/** @param {Pick<CalendarEvent, 'repeats' | 'isOccurrence' | 'start' | 'startDay'>} event */
+export function repetition({repeats, isOccurrence, start, startDay}) {
   if (!repeats) return isOccurrence && t('event.occurrence');
   const {frequency, interval, days, count, until} = repeats;
   const rule = knows(`event.${frequency}`) ? t(`event.${frequency}`, {count: interval}) : t('event.repeats');
   return [
     rule,
-    frequency === 'weekly' && days && formatWeekdays(locale, days),
+    frequency === 'weekly' && days && formatWeekdays(locale, localWeekdays(days, start, startDay)),
     count && t('event.times', {count}),
     until && t('event.until', {date: formatTime(locale, until, {dateStyle: 'long'})}),
   ].filter(Boolean).join(' · ');

@@ -15,6 +15,7 @@ import {askScope} from './questions.js';
 import {isSimple, listOf} from './rule.js';
 import {ruleOf} from './series.js';
 import {swatch} from './side.js';
+import {dateText, instantOf} from './times.js';
 
 /** @typedef {import('./events.js').Occurrence} Occurrence */
 
@@ -47,7 +48,11 @@ async function seriesNote(chosen) {
   const rule = item.main && ruleOf(item.main);
   const repeats = rule && {frequency: isSimple(rule) ? rule.freq.toLowerCase() : '', interval: rule.interval ?? 1,
     days: listOf(rule.byday).join(), count: rule.count, until: rule.until};
-  return [repetition({repeats, isOccurrence: true}), startOf(item.main ?? item.events[0])[1].tzid].filter(Boolean).join(' · ');
+  const clock = item.clock(startOf(item.main ?? item.events[0]));
+  const start = chosen.id ?? chosen.start;
+  const startDay = dateText(clock.toWall(instantOf(start)));
+  return [repetition({repeats, isOccurrence: true, start, startDay}), clock.tzid && t('calendar.plannedIn', {zone: clock.tzid})]
+    .filter(Boolean).join(' · ');
 }
 
 /** @param {Occurrence} chosen */

@@ -12,7 +12,7 @@ import {editableNotes} from './notes.js';
 import {askScope, mayLoseExceptions} from './questions.js';
 import {ruleField} from './rule-field.js';
 import {newItem, ruleOf, untilWall} from './series.js';
-import {dateText, isDate, ownZone} from './times.js';
+import {LOCAL, dateText, instantOf, isDate, ownZone} from './times.js';
 
 /** @typedef {import('./events.js').Occurrence} Occurrence */
 /** @typedef {import('./series.js').Edit} Edit */
@@ -34,6 +34,15 @@ function shownRule(item) {
 }
 
 /**
+ * A series in UTC is shown in the reader's zone, unless its rule would name other days there.
+ * @type {(item: Item, chosen: Occurrence) => string | undefined}
+ */
+function shownZone(item, {id, start}) {
+  const {tzid, utc} = item.clock(startOf(item.main ?? item.events[0]));
+  return id && utc && !start.startsWith(dateText(LOCAL.toWall(instantOf(start)))) ? 'UTC' : tzid;
+}
+
+/**
  * @param {Period} period
  * @param {Occurrence | undefined} chosen
  * @param {Item} item
@@ -47,7 +56,7 @@ function editorFields(period, chosen, item) {
   const usual = chosen?.calendar ?? targets.find(each => !isHidden(each)) ?? targets[0];
   const choice = select({}, targets.map(each => [each.href, titleOf(each) + (each.isShared ? ` (${each.owner})` : '')]), usual.href);
   const target = () => targets.find(each => each.href === choice.value) ?? usual;
-  const times = timeFields(period, item, chosen && startOf(item.main ?? item.events[0])[1].tzid, () => rule.update());
+  const times = timeFields(period, item, chosen && shownZone(item, chosen), () => rule.update());
   const rule = ruleField(shownRule(item), times.day);
   const reminders = reminderField(chosen ? leadsOf(event) : isDate(period.start) ? [] : [USUAL_LEAD]);
   const place = textField(t('calendar.location'), 'location', value(event, 'location'));

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.Temporal;
 import java.time.temporal.TemporalAmount;
@@ -153,6 +154,11 @@ public final class Invitation {
         EventTimes times = new EventTimes(calendar);
         Temporal start = times.of(first);
         json.put("start", written(start));
+        if (start instanceof ZonedDateTime zoned) {
+            json.put("startDay", zoned.toLocalDate().toString());
+        } else if (start instanceof Instant instant) {
+            json.put("startDay", LocalDate.ofInstant(instant, ZoneOffset.UTC).toString());
+        }
         event.first("DTEND")
                 .map(times::of)
                 .or(() -> event.value("DURATION").map(duration -> after(start, EventTimes.amount(duration))))
