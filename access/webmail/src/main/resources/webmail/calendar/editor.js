@@ -10,6 +10,7 @@ import {guestFields} from './guests.js';
 import {Item, leadsOf, says, startOf, value} from './item.js';
 import {editableNotes} from './notes.js';
 import {askScope, mayLoseExceptions} from './questions.js';
+import {mayBookRooms} from './rooms.js';
 import {ruleField} from './rule-field.js';
 import {newItem, ruleOf, untilWall} from './series.js';
 import {LOCAL, dateText, instantOf, isDate, ownZone} from './times.js';
@@ -117,7 +118,7 @@ async function saveChanges(chosen, edit, target) {
     // A calendar, and privacy, belong to a whole series.
     const whole = moves || edit.values?.class !== undefined || edit.rule === null;
     const scope = await askScope(chosen, 'save', whole ? ['all'] : edit.rule ? ['following', 'all'] : undefined);
-    if (!scope || !await saveEdit(chosen, scope, edit, mayLoseExceptions)) return false;
+    if (!scope || !await saveEdit(chosen, scope, edit, mayLoseExceptions, mayBookRooms)) return false;
   }
   if (moves) await moveEvent(chosen, target);
   return true;
@@ -134,7 +135,9 @@ export async function editEvent(given) {
     if (chosen) return saveChanges(chosen, read(), target());
     const edit = /** @type {Edit & {times: Period}} */ (read());
     await loadZone(edit.times.zone ?? ownZone());
-    await thenReload(store(newHref(target()), newItem(edit)));
+    const made = newItem(edit);
+    if (!await mayBookRooms(made, edit.times.start)) return false;
+    await thenReload(store(newHref(target()), made));
     if (isHidden(target())) hide(target(), false);
     return true;
   }

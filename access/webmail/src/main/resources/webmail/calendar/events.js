@@ -204,24 +204,28 @@ async function storeHalves({calendar, href}, item, etag, rest, whole) {
  * @param {Scope} scope
  * @param {Edit} edit
  * @param {() => Promise<unknown>} [mayLose] asked before exceptions are dropped
+ * @param {typeof import('./rooms.js').mayBookRooms} [mayBook] asked last
  */
-export const saveEdit = (chosen, scope, edit, mayLose) => thenReload(withItem(chosen.href, async (item, etag) => {
+export const saveEdit = (chosen, scope, edit, mayLose, mayBook) => thenReload(withItem(chosen.href, async (item, etag) => {
   await Promise.all([requireUnmoved(chosen, etag), edit.times?.zone && loadZone(edit.times.zone)]);
   if (isZoneUnknown(item, chosen)) {
     if (chosen.id && (scope !== 'all' || edit.times || edit.rule !== undefined)) throw refuse('calendar.unknownZone');
     edit.times &&= {zone: ownZone(), ...edit.times};
   }
+  const whole = new Item(item.text());
+  const mayStore = async (/** @type {Item} */ edited) => !mayBook || mayBook(edited, (edit.times ?? chosen).start, whole);
   if (scope === 'following' && hasEarlier(item, chosen)) {
-    const whole = new Item(item.text());
     const rest = split(item, chosen);
     const [before, after] = [whole, rest].map(each => ruleOf(/** @type {Component} */ (each.main))?.count);
     const rule = edit.rule?.count && edit.rule.count === before ? {...edit.rule, count: after} : edit.rule;
     if (editAll(rest, chosen, {...edit, rule}) && !await mayLose?.()) return false;
+    if (!await mayStore(rest)) return false;
     await storeHalves(chosen, item, etag, rest, whole);
     return true;
   }
   if (scope === 'this' && chosen.id) editOne(item, chosen, edit);
   else if (editAll(item, chosen, edit) && !await mayLose?.()) return false;
+  if (!await mayStore(item)) return false;
   await store(chosen.href, item, etag);
   return true;
 }));

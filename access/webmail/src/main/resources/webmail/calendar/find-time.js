@@ -18,7 +18,7 @@ const SEARCHED_DAYS = 14;
 const SUGGESTIONS = 6;
 
 /** @type {(period: Period, cut: Period) => Period[]} */
-const outside = (period, cut) => !overlap(period, cut) ? [period]
+export const outside = (period, cut) => !overlap(period, cut) ? [period]
   : [{start: period.start, end: cut.start}, {start: cut.end, end: period.end}]
     .filter(({start, end}) => instantOf(start) < instantOf(end));
 
@@ -26,7 +26,7 @@ const outside = (period, cut) => !overlap(period, cut) ? [period]
  * By address; those of whom nothing is known are left out.
  * @type {(people: Person[], from: number, to: number, booked?: Booked) => Promise<Map<string, Period[]>>}
  */
-async function busyTimes(people, from, to, booked) {
+export async function busyTimes(people, from, to, booked) {
   const request = new Item();
   /** @type {(name: string, instant: number) => import('./item.js').Property} */
   const time = (name, instant) => [name, {}, 'date-time', utcText(instant)];

@@ -10,6 +10,7 @@ import {showEvent} from './details.js';
 import {editEvent} from './editor.js';
 import {answerOf, isGuest, isOff, mayChange, occurrences, saveEdit, summaryOf} from './events.js';
 import {askScope, mayLoseExceptions} from './questions.js';
+import {mayBookRooms} from './rooms.js';
 import {DAY, HOUR, LOCAL, dateText, isDate, utcText, wallOf} from './times.js';
 
 /** @typedef {import('./events.js').Occurrence} Occurrence */
@@ -65,7 +66,7 @@ async function dragged({event, revert}) {
   let saved = false;
   try {
     const scope = await askScope(chosen, 'move');
-    saved = Boolean(scope && await saveEdit(chosen, scope, {times}, mayLoseExceptions));
+    saved = Boolean(scope && await saveEdit(chosen, scope, {times}, mayLoseExceptions, mayBookRooms));
   } finally {
     if (!saved) revert();
   }

@@ -1,7 +1,7 @@
 // @ts-check
 // Recurrence rules (RFC 5545, 3.3.10), as jCal has them: {freq: 'WEEKLY', byday: ['MO', 'WE'], count: 5}.
 import ICAL from '#ical';
-import {DAY, localText} from './times.js';
+import {DAY, localText, wallOf} from './times.js';
 
 /** @typedef {Record<string, any>} Rule */
 
@@ -76,14 +76,16 @@ export function firstFit(rule, wall) {
 }
 
 /**
- * How many dates a rule gives before `wall`.
+ * The dates that a rule gives before `wall`.
  * @param {Rule} rule
  * @param {number} start
  * @param {number} wall
  */
-export function countBefore(rule, start, wall) {
+export function datesBefore(rule, start, wall) {
   const dates = ICAL.Recur.fromData(/** @type {any} */ (rule)).iterator(ICAL.Time.fromDateTimeString(localText(start)));
-  let count = 0;
-  for (let next = dates.next(); next && count < STEPS_MAX && `${next}` < localText(wall); next = dates.next()) count++;
-  return count;
+  const walls = [];
+  for (let next = dates.next(); next && walls.length < STEPS_MAX && `${next}` < localText(wall); next = dates.next()) {
+    walls.push(wallOf(`${next}`));
+  }
+  return walls;
 }

@@ -3,7 +3,7 @@
 import {
   Item, addressOf, all, drop, dropParts, durationOf, first, instantIn, leadOf, parts, put, startOf, timeProperty, value,
 } from './item.js';
-import {countBefore, firstFit, moved} from './rule.js';
+import {datesBefore, firstFit, isSimple, moved} from './rule.js';
 import {DAY, LOCAL, dateText, instantOf, isDate, lengthOf, localText, midnight, ownZone, utcText, wallOf} from './times.js';
 
 /** @typedef {import('./item.js').Clock} Clock */
@@ -301,7 +301,7 @@ export function split(item, chosen) {
     const ended = {...rule, until: untilText(clock, wall - 1000)};
     delete ended.count;
     put(before, ['rrule', {}, 'recur', ended]);
-    const count = rule.count && rule.count - countBefore(rule, wallOf(startOf(before)[3]), wall);
+    const count = rule.count && rule.count - datesBefore(rule, wallOf(startOf(before)[3]), wall).length;
     if (rule.count) put(after, ['rrule', {}, 'recur', {...rule, count: Math.max(1, count)}]);
   }
   place(rest, after, clock, wall, lengthIn(rest, after));
@@ -317,6 +317,22 @@ export function split(item, chosen) {
   }
   return rest;
 }
+
+/**
+ * The occurrences between two instants of an item that is not stored yet. A rule that is not simple gives only its first.
+ * @type {(item: Item, from: number, to: number) => (Period & {event: Component})[]}
+ */
+export const periodsOf = (item, from, to) => item.events.flatMap(event => {
+  const [clock, start, length] = [item.clock(startOf(event)), wallOf(startOf(event)[3]), lengthIn(item, event)];
+  const listed = (/** @type {string} */ name) =>
+    all(event, name).flatMap(property => property.slice(3).map(time => slot(item, property, [time].flat()[0])));
+  const {until, ...rule} = ruleOf(event) ?? {};
+  const end = Math.min(to + DAY, until ? untilWall(clock, until) + 1000 : Infinity);
+  const omitted = event === item.main ? [...listed('exdate'), ...item.exceptions.map(each => slotOf(item, each))] : [];
+  return [...isSimple(rule) ? datesBefore(rule, start, end) : [start], ...listed('rdate')]
+    .filter(wall => wall + length > from - DAY && !omitted.includes(wall)).map(wall => clock.toInstant(wall))
+    .filter(at => at + length > from && at < to).map(at => ({event, start: utcText(at), end: utcText(at + length)}));
+});
 
 /** @param {Edit & {times: Period}} edit */
 export function newItem(edit) {
