@@ -6,6 +6,7 @@ import './input-method.js';
 import {startKeys} from './keys.js';
 import {startNotices} from './notices.js';
 import {startPush} from './push.js';
+import {startRestoreNotice} from './restore-notice.js';
 
 export {run};
 export {showSection} from './sections.js';
@@ -19,6 +20,7 @@ export function startRest(app, reading) {
   startDragging(app);
   startPush();
   startNotices();
+  startRestoreNotice();
   // Now, because the file may be gone after an upgrade, when this tab's session ends.
   import('./sign-in.js');
   setTimeout(() => import('./calendar/reminders.js').then(module => module.startReminders(), console.warn), REMINDERS_MILLIS);

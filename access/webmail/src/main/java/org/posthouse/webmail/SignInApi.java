@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.posthouse.cluster.RestoreProgress;
 import org.posthouse.directory.FactorRule;
 import org.posthouse.http.HttpServer;
 import org.posthouse.http.OpenIdFlow;
@@ -49,6 +50,9 @@ record SignInApi(WebAccess access, WebmailSignIn signIn) {
         found.ifPresent(reader -> json.put("address", reader.user().address())
                 .put("expires", PageCall.time(reader.session().expires()))
                 .put("byOpenId", reader.session().byOpenId()));
+        found.flatMap(_ -> RestoreProgress.of(access.image()))
+                .ifPresent(progress -> json.put(
+                        "restoredPercent", Math.min(99, 100 * progress.bytes() / Math.max(1, progress.bytesTotal()))));
         call.send(json);
     }
 
