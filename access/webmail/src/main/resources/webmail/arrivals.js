@@ -8,7 +8,7 @@
  * @property {string} accountId
  * @property {string} inboxId
  * @property {string} icon
- * @property {{noSubject: string, unknownSender: string, several: string}} words
+ * @property {{noSubject: string, unknownSender: string, several: string, newMail?: string, on?: string}} words
  */
 
 /** @typedef {Record<string, any>} Email */

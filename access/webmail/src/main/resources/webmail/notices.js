@@ -11,6 +11,9 @@ const WORKER = '/mail/worker.js';
 const VAPID = 'urn:ietf:params:jmap:webpush-vapid';
 const START_MILLIS_MAX = 20_000;
 
+/** The second narrows the first. An owner of the last release ignores it. */
+const TYPES = ['EmailDelivery', 'PosthouseInboxOnly'];
+
 /** Registering a worker needs a Trusted Type. This policy gives only the one address. */
 const policy = /** @type {any} */ (window).trustedTypes?.createPolicy('worker', {createScriptURL: () => WORKER});
 
@@ -28,7 +31,8 @@ const watch = () => ({
   accountId: ownAccount(),
   inboxId: folderByRole('inbox').id,
   icon: /** @type {HTMLLinkElement} */ (document.querySelector('[rel=apple-touch-icon]')).href,
-  words: {noSubject: t('noSubject'), unknownSender: t('unknownSender'), several: t('notices.several', {n: '{n}'})},
+  words: {noSubject: t('noSubject'), unknownSender: t('unknownSender'), several: t('notices.several', {n: '{n}'}),
+    newMail: t('notices.newMail'), on: t('notices.always')},
 });
 
 /**
@@ -66,8 +70,8 @@ async function subscribe(pushManager) {
   const working = known.find(each => each.deviceClientId === deviceClientId && each.verificationCode);
   await call(undefined, ['PushSubscription/set', {
     destroy: known.filter(each => each !== working).map(each => each.id),
-    ...working ? {update: {[working.id]: {expires: null}}}
-      : {create: {device: {deviceClientId, url, keys, types: ['EmailDelivery']}}},
+    ...working ? {update: {[working.id]: {expires: null, types: TYPES}}}
+      : {create: {device: {deviceClientId, url, keys, types: TYPES}}},
   }]);
 }
 

@@ -13,14 +13,18 @@ const HOME = '/mail/';
 const ANSWER_MILLIS_MAX = 25_000;
 const PAGES_MAX = 20;
 
+/** WebKit ends the subscription at the third push that shows nothing within 30 seconds, even while a page is in use. */
+const IS_WEBKIT = /AppleWebKit/.test(navigator.userAgent) && !/Chrom(e|ium)\//.test(navigator.userAgent);
+const SHOWN_WITHIN_MILLIS = 15_000;
+
+/** @type {Promise<unknown>} */
 let queue = Promise.resolve();
 
 /**
  * One at a time, so that nothing is announced twice. What fails is tried again at the next event.
- * @param {any} event
- * @param {() => Promise<void>} task
+ * @param {() => Promise<unknown>} task
  */
-const inTurn = (event, task) => event.waitUntil(queue = queue.then(task).catch(console.warn));
+const inTurn = task => queue = queue.then(task).catch(console.warn);
 
 /** @returns {Promise<Saved | undefined>} */
 const load = async () => (await (await caches.open(STORE)).match(HOME))?.json();
@@ -52,8 +56,10 @@ async function call({apiUrl}, ...calls) {
   return methodResponses.map((/** @type {any[]} */ [name, result]) => name === 'error' ? null : result);
 }
 
-/** @param {Saved} saved */
-async function announceNewMail(saved) {
+const isInUse = async () => (await pages()).some(page => page.focused);
+
+/** Resolves to whether it has shown anything. @param {Saved} saved */
+async function announceNewMail(saved, evenInUse = false) {
   const {accountId} = saved;
   const created = [];
   let more = Boolean(saved.state);
@@ -68,28 +74,49 @@ async function announceNewMail(saved) {
   }
   if (more || !saved.state) saved.state = (await call(saved, ['Email/get', {accountId, ids: []}]))[0]?.state;
   await save(saved);
-  if ((await pages()).some(page => page.focused)) return;
-  for (const {title, body, thread} of noticesOf(created, saved)) {
+  const notices = evenInUse || !await isInUse() ? noticesOf(created, saved) : [];
+  for (const {title, body, thread} of notices) {
     await worker.registration.showNotification(title,
       {body, icon: saved.icon, tag: `mail/${thread}`, renotify: true, data: thread});
   }
+  return notices.length > 0;
+}
+
+/** For a push that has shown nothing: its mail was announced or read already, or the server does not answer. */
+async function showAnyway(isVerification = false) {
+  /** @type {Notification[]} */
+  const showing = await worker.registration.getNotifications();
+  const last = showing.findLast(each => each.tag.startsWith('mail/'));
+  if (!IS_WEBKIT && (isVerification || last || await isInUse())) return;
+  const {words, icon} = await load().catch(() => undefined) ?? {};
+  const {title, body, tag, data} = isVerification ? {title: words?.on, body: '', tag: 'on', data: ''}
+    : last ?? {title: words?.newMail, body: '', tag: 'mail/', data: ''};
+  await worker.registration.showNotification(title ?? location.host, {body, icon, tag, data, silent: Boolean(last)});
+}
+
+/** @param {Record<string, string>} message */
+async function pushed({'@type': type, pushSubscriptionId, verificationCode}) {
+  const isVerification = type === 'PushVerification';
+  const shown = inTurn(async () => {
+    const saved = await load();
+    if (saved && !isVerification) return announceNewMail(saved, IS_WEBKIT);
+    if (saved) await call(saved, ['PushSubscription/set', {update: {[pushSubscriptionId]: {verificationCode}}}]);
+    return false;
+  });
+  const late = new Promise(resolve => setTimeout(resolve, SHOWN_WITHIN_MILLIS));
+  if (!await Promise.race([shown, late])) await showAnyway(isVerification);
+  await shown;
 }
 
 worker.addEventListener('install', () => worker.skipWaiting());
 
-worker.addEventListener('message', (/** @type {MessageEvent<Saved>} */ event) => inTurn(event, async () => {
+worker.addEventListener('message', (/** @type {MessageEvent<Saved>} */ event) => event.waitUntil(inTurn(async () => {
   const old = await load();
   await announceNewMail({...event.data, state: old?.accountId === event.data.accountId ? old.state : undefined});
   event.ports[0]?.postMessage(null);
-}));
+})));
 
-worker.addEventListener('push', (/** @type {any} */ event) => inTurn(event, async () => {
-  const [saved, message] = [await load(), event.data.json()];
-  if (!saved) return;
-  if (message['@type'] !== 'PushVerification') return announceNewMail(saved);
-  const {pushSubscriptionId, verificationCode} = message;
-  await call(saved, ['PushSubscription/set', {update: {[pushSubscriptionId]: {verificationCode}}}]);
-}));
+worker.addEventListener('push', (/** @type {any} */ event) => event.waitUntil(pushed(event.data.json())));
 
 worker.addEventListener('notificationclick', (/** @type {any} */ event) => {
   // New mail has its thread, and a reminder its place.

@@ -60,7 +60,7 @@ public final class PushSubscriber {
     private StateWatch watch; // null until it is needed
     private String watched = "";
 
-    /// @param states a digest of each, by account and type
+    /// @param states a digest of each, by account and type; and an [InboxMark] under its type
     record Told(Map<String, String> states) {}
 
     private record Retry(int failures, long atNanos) {}
@@ -198,11 +198,17 @@ public final class PushSubscriber {
         if (retry != null && retry.atNanos - System.nanoTime() > 0) {
             return true;
         }
+        Optional<InboxMark> mark = to.inboxOnly()
+                ? pusher.store.mailbox(storedAs, MailboxNames.INBOX).map(inbox -> InboxMark.of(pusher.store, inbox.id()))
+                : Optional.empty();
+        String lastMark = last == null ? "" : last.states.getOrDefault(InboxMark.TYPE, "");
         List<ObjectNode> messages = List.of();
         if (to.verified()) {
             messages = stateChanges(states.stream()
                     .filter(each -> to.wants(each.type))
-                    .filter(each -> last == null || !Ids.digest(each.state).equals(last.states.get(each.key())))
+                    .filter(each -> mark.isPresent() && each.type.equals("EmailDelivery")
+ ? each.account.equals(Ids.account(user)) && mark.get().hasNewMailSince(pusher.store, lastMark)
+ : last == null || !Ids.digest(each.state).equals(last.states.get(each.key())))
                     .toList());
         } else if (last == null) {
             messages = List.of(JmapJson.object()
@@ -222,11 +228,12 @@ public final class PushSubscriber {
             }
         }
         retries.remove(to.id());
-        if (!messages.isEmpty()) {
+        if (!messages.isEmpty() || (to.verified() && mark.isPresent() && !mark.get().text().equals(lastMark))) {
             // An account on another virtual server may be missing for a while.
             Map<String, String> digests =
                     new TreeMap<>(last == null || last.states.size() > STATES_MAX ? Map.of() : last.states);
             states.forEach(each -> digests.put(each.key(), Ids.digest(each.state)));
+            mark.ifPresent(now -> digests.put(InboxMark.TYPE, now.text()));
             changes.putAll(TOLD.putting(to.id(), new Told(digests)));
         }
         return true;

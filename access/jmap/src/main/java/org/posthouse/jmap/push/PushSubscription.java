@@ -59,6 +59,10 @@ public record PushSubscription(
         return types == null || types.contains(type);
     }
 
+    boolean inboxOnly() {
+        return types != null && types.contains(InboxMark.TYPE);
+    }
+
     /// What a client may read.
     ObjectNode json() {
         ObjectNode json = JmapJson.object()
