@@ -10,7 +10,9 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.hc.core5.http.ContentLengthStrategy;
+import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.HttpMessage;
 import org.apache.hc.core5.http.HttpRequest;
 import org.apache.hc.core5.http.HttpResponse;
 import org.apache.hc.core5.http.HttpVersion;
@@ -204,6 +206,10 @@ final class HttpClientSide {
             throw malformedChunks();
         }
         HttpNodeSide.Response response = node.response();
+        if (response.head().getCode() == 503 && opensPage() && says(response.head(), "Content-Type", "problem+json")) {
+            sendWaitingPage(503);
+            return 503;
+        }
         boolean chunked = begin(response.head(), response.length());
         if (hasBody(response.head())) {
             HttpFraming.copy(response.body(), chunked, this::send);
@@ -247,7 +253,25 @@ final class HttpClientSide {
         send(new HttpRefusal(status, detail));
     }
 
+    /// Whether a person waits for a page, and not a program for data.
+    private boolean opensPage() {
+        return says("Sec-Fetch-Dest", "document") && repeatable() && !JmapRelay.serves(path()) && !isDav()
+                && !path().startsWith("/api/") && !path().equals("/ready");
+    }
+
+    private void sendWaitingPage(int status) throws IOException {
+        HttpResponse head = new BasicHttpResponse(status);
+        head.setHeader("Refresh", WaitingPage.AGAIN_SECONDS);
+        head.setHeader("Content-Security-Policy", WaitingPage.POLICY);
+        Header languages = request.getFirstHeader("Accept-Language");
+        sendOwn(head, "text/html; charset=utf-8", WaitingPage.html(languages == null ? "" : languages.getValue()));
+    }
+
     void send(HttpRefusal refusal) throws IOException {
+        if (refusal.status() >= 502 && opensPage()) {
+            sendWaitingPage(refusal.status());
+            return;
+        }
         HttpResponse head = new BasicHttpResponse(refusal.status());
         if (refusal.status() == 401) {
             boolean davClient = isDav() && !request.containsHeader(WebCredentials.REQUESTED_WITH);
@@ -308,7 +332,11 @@ final class HttpClientSide {
     }
 
     boolean says(String header, String word) {
-        return Stream.of(request.getHeaders(header))
+        return says(request, header, word);
+    }
+
+    private static boolean says(HttpMessage message, String header, String word) {
+        return Stream.of(message.getHeaders(header))
                 .anyMatch(each -> each.getValue().toLowerCase(Locale.ROOT).contains(word));
     }
 
