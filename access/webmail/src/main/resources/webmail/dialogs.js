@@ -27,7 +27,7 @@ export function form(submit, ...children) {
 
 /** What an editor holds. Guests and members are no fields, but each has a button that names it. */
 const contentOf = editor => JSON.stringify([...editor.querySelectorAll('input, select, textarea, button.icon, img')]
-  .filter(each => !each.closest('.rule-preview')).map(each => [each.value, each.checked, each.ariaLabel, each.src]));
+  .filter(each => !each.closest('.matches')).map(each => [each.value, each.checked, each.ariaLabel, each.src]));
 
 /** Has Escape, a phone's Back and leaving the page ask before edits are lost. Returns the same for a button. */
 function guardEdits(editor, close) {

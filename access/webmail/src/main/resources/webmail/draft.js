@@ -210,6 +210,9 @@ export class Draft {
     const headers = {...recipientHeaders(recipients), ...!sending && this.source && sourceHeader(this.source)};
     const replace = async () => replaceCopy(this.copy, await this.#email(headers, attached, date));
     this.copy = await replace().catch(async failure => {
+      // Sending for the same date is tried again, and nothing has changed.
+      if (this.copy && failure.problem?.existingId === this.id) return this.copy;
+      if (this.copy && failure.problem?.type === 'blobNotFound') await requireCurrent(this.copy);
       // The server keeps uploads only for a while.
       const lost = attached.filter(each => each.file && failure.problem?.type === 'blobNotFound');
       if (!lost.length) throw failure;

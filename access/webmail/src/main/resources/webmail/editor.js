@@ -159,6 +159,8 @@ export class Editor {
     this.squire.setHTML(html);
     this.#loading = false;
     this.#restoreLayout(() => this.prepared(html));
+    // Undo must lead back to this, not to what Squire has noted.
+    Object.assign(this.squire, {_undoIndex: -1, _isInUndoState: false});
     this.squire.moveCursorToStart().saveUndoState();
     this.#choosePaper();
   }

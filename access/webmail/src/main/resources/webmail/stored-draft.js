@@ -12,7 +12,7 @@ const SOURCE = 'header:X-Posthouse-Draft-Source:asText';
 const RECIPIENTS = [['to', 'To'], ['cc', 'Cc'], ['bcc', 'Bcc']]
   .map(([name, field]) => [name, `header:${field}:asGroupedAddresses`]);
 const COPY = {
-  properties: ['threadId', 'messageId', 'from', 'keywords', 'mailboxIds', 'receivedAt', 'bodyStructure', SOURCE,
+  properties: ['threadId', 'messageId', 'from', 'keywords', 'mailboxIds', 'bodyStructure', SOURCE,
     ...RECIPIENTS.map(([, property]) => property)],
   bodyProperties: ['blobId', 'name', 'size', 'subParts'],
 };

@@ -255,8 +255,12 @@ final class HttpClientSide {
 
     /// Whether a person waits for a page, and not a program for data.
     private boolean opensPage() {
-        return says("Sec-Fetch-Dest", "document") && repeatable() && !JmapRelay.serves(path()) && !isDav()
-                && !path().startsWith("/api/") && !path().equals("/ready");
+        return says("Sec-Fetch-Dest", "document")
+                && repeatable()
+                && !JmapRelay.serves(path())
+                && !isDav()
+                && !path().startsWith("/api/")
+                && !path().equals("/ready");
     }
 
     private void sendWaitingPage(int status) throws IOException {

@@ -173,6 +173,16 @@ class HttpRelayTest {
     }
 
     @Test
+    void onlyABrowserGetsAPageForANodeThatIsNotReady() throws IOException {
+        String starting =
+                "HTTP/1.1 503 Service Unavailable|Content-Type: application/problem+json|Content-Length: 2||{}";
+        assertThat(send(GET, starting)).isEqualTo(starting);
+        assertThat(send("GET /mail/ HTTP/1.1|Host: h|Sec-Fetch-Dest: document||", starting))
+                .startsWith("HTTP/1.1 503")
+                .contains("text/html", "try again by itself");
+    }
+
+    @Test
     void aFrozenNodeNeverGetsTheRequest() throws IOException {
         frozen = "n1";
         assertThat(send(POST, OK)).isEqualTo(OK);

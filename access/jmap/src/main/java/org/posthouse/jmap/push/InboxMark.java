@@ -34,7 +34,8 @@ record InboxMark(long mailboxId, long uidValidity, long uidNext) {
         long first = Math.max(told, uidNext - EXAMINED_MAX);
         return first < uidNext
                 && store.messages(mailboxId, UidSet.range(first, uidNext - 1)).stream()
-                        .filter(row -> !row.flags().has(Flags.SEEN) && !row.flags().has(Flags.DRAFT))
+                        .filter(row ->
+                                !row.flags().has(Flags.SEEN) && !row.flags().has(Flags.DRAFT))
                         .anyMatch(row -> row.savedSeconds() - row.internalDateSeconds() < NEW_FOR.toSeconds());
     }
 }

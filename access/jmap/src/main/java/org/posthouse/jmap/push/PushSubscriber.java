@@ -199,16 +199,22 @@ public final class PushSubscriber {
             return true;
         }
         Optional<InboxMark> mark = to.inboxOnly()
-                ? pusher.store.mailbox(storedAs, MailboxNames.INBOX).map(inbox -> InboxMark.of(pusher.store, inbox.id()))
+                ? pusher.store
+                        .mailbox(storedAs, MailboxNames.INBOX)
+                        .map(inbox -> InboxMark.of(pusher.store, inbox.id()))
                 : Optional.empty();
         String lastMark = last == null ? "" : last.states.getOrDefault(InboxMark.TYPE, "");
         List<ObjectNode> messages = List.of();
         if (to.verified()) {
             messages = stateChanges(states.stream()
                     .filter(each -> to.wants(each.type))
-                    .filter(each -> mark.isPresent() && each.type.equals("EmailDelivery")
- ? each.account.equals(Ids.account(user)) && mark.get().hasNewMailSince(pusher.store, lastMark)
- : last == null || !Ids.digest(each.state).equals(last.states.get(each.key())))
+                    .filter(each -> {
+                        if (mark.isPresent() && each.type.equals("EmailDelivery")) {
+                            return each.account.equals(Ids.account(user))
+                                    && mark.get().hasNewMailSince(pusher.store, lastMark);
+                        }
+                        return last == null || !Ids.digest(each.state).equals(last.states.get(each.key()));
+                    })
                     .toList());
         } else if (last == null) {
             messages = List.of(JmapJson.object()
@@ -228,7 +234,8 @@ public final class PushSubscriber {
             }
         }
         retries.remove(to.id());
-        if (!messages.isEmpty() || (to.verified() && mark.isPresent() && !mark.get().text().equals(lastMark))) {
+        if (!messages.isEmpty()
+                || (to.verified() && mark.isPresent() && !mark.get().text().equals(lastMark))) {
             // An account on another virtual server may be missing for a while.
             Map<String, String> digests =
                     new TreeMap<>(last == null || last.states.size() > STATES_MAX ? Map.of() : last.states);

@@ -98,9 +98,12 @@ class PushSubscriptionTest {
     }
 
     private String verified(WebClient by) throws InterruptedException {
-        String id = create(by, url, ",'types':['EmailDelivery']")
-                .at("/created/s/id")
-                .asText();
+        return verified(by, "'EmailDelivery'");
+    }
+
+    private String verified(WebClient by, String types) throws InterruptedException {
+        String id =
+                create(by, url, ",'types':[" + types + "]").at("/created/s/id").asText();
         JsonNode verification = next().json();
         assertThat(verification.path("@type").asText()).isEqualTo("PushVerification");
         assertThat(verification.path("pushSubscriptionId").asText()).isEqualTo(id);
@@ -146,6 +149,27 @@ class PushSubscriptionTest {
             later = nextChange();
         } // the old owner may not have stored that it has told
         assertThat(later.has("EmailDelivery")).isTrue();
+    }
+
+    /// The pushes of the type Email show when the owner has seen each change.
+    @Test
+    void deliveryCanBeNarrowedToNewMailInTheInbox() throws InterruptedException {
+        String trash = client.call("Mailbox/set", "'create':{'m':{'name':'Bin'}}")
+                .at("/created/m/id")
+                .asText();
+        String inbox = client.call("Mailbox/query", "'filter':{'role':'inbox'}")
+                .at("/ids/0")
+                .asText();
+        verified(client, "'Email','EmailDelivery','PosthouseInboxOnly'");
+        for (String other : List.of(
+                "'mailboxIds':{'%s':true}".formatted(trash),
+                "'mailboxIds':{'%s':true},'keywords':{'$seen':true}".formatted(inbox),
+                "'mailboxIds':{'%s':true},'receivedAt':'2020-01-01T00:00:00Z'".formatted(inbox))) {
+            client.call("Email/set", "'create':{'e':{'subject':'Other',%s}}".formatted(other));
+            assertThat(nextChange().has("EmailDelivery")).as(other).isFalse();
+        }
+        deliver();
+        assertThat(nextChange().has("EmailDelivery")).isTrue();
     }
 
     @Test
