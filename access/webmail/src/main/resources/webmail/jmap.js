@@ -85,10 +85,12 @@ export function startAgain() {
 }
 
 let signingIn;
+let signIns = 0;
 
 function signInAgain() {
   signingIn ??= import('./sign-in.js').then(module => module.signIn()).then(() => {
     signingIn = null;
+    signIns++;
     return session.username && connect();
   });
   return signingIn;
@@ -125,7 +127,10 @@ export async function exchange(url, init, {reads, anonymous, patient = true}) {
   try {
     for (let pause = 100; reads || Date.now() - begun < REPEAT_MILLIS_MAX; pause = Math.min(2 * pause, 3000)) {
       const signal = init.body instanceof Blob ? null : AbortSignal.timeout(ANSWER_MILLIS_MAX);
+      const signInsBefore = signIns;
       const answer = await attempt(url, {...init, headers, signal});
+      // It left with the old session's cookie.
+      if (answer.status === 401 && !anonymous && signIns !== signInsBefore) continue;
       if (answer.status === 401 && !anonymous) await signInAgain();
       else if (!patient || !PASSING.includes(answer.status)) return answer;
       else if (Date.now() - begun > UNNOTICED_MILLIS && !notice?.isConnected) notice = toast(t('reconnecting'));

@@ -162,7 +162,17 @@ class DraftsBrowserTest {
         openInBoth("Versions", Path.of("package.json"));
         text(second).fill("700");
         assertThat(first.page.locator(".conflict")).containsText("changed in another window");
+        // The save is repeated, as when its answer is lost.
+        first.page.evaluate("""
+                () => {
+                  const plain = fetch;
+                  window.fetch = async (url, init) => {
+                    if (`${init?.body}`.includes('Core/echo')) await (window.fetch = plain)(url, init);
+                    return plain(url, init);
+                  };
+                }""");
         first.button("Keep this version").click();
+        first.withText(".saved", "Draft saved").waitFor();
         second.button("Use the other version").click();
         assertThat(text(second)).hasText("900");
         assertThat(second.page.locator(".composer .file")).containsText("package.json");
