@@ -110,7 +110,7 @@ async function pushed({'@type': type, pushSubscriptionId, verificationCode}) {
 
 worker.addEventListener('install', () => worker.skipWaiting());
 
-worker.addEventListener('message', (/** @type {any} */ event) => event.waitUntil(inTurn(async () => {
+worker.addEventListener('message', (/** @type {MessageEvent<Saved> & {waitUntil: Function}} */ event) => event.waitUntil(inTurn(async () => {
   const old = await load();
   await announceNewMail({...event.data, state: old?.accountId === event.data.accountId ? old.state : undefined});
   event.ports[0]?.postMessage(null);
