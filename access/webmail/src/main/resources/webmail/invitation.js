@@ -2,8 +2,8 @@
 // The card for an invitation, and the reply to its organizer (RFC 6047).
 import {identities} from './answers.js';
 import {downloadUrl} from './body.js';
-import {h, icon, nameOf, toast} from './dom.js';
-import {formatPeriod, formatTime, formatWeekdays} from './event-time.js';
+import {fill, h, icon, nameOf, toast} from './dom.js';
+import {formatPeriod, formatTime, formatWeekdays, localWeekdays} from './event-time.js';
 import {needFolder} from './folders.js';
 import {Refusal, call, ownAccount, request, served} from './jmap.js';
 import {quietly} from './push.js';
@@ -27,6 +27,7 @@ import {knows, locale, t} from './words.js';
  * @property {string} [description]
  * @property {string} [comment]
  * @property {string} [start] a date, a local time, or a time in UTC
+ * @property {string} [startDay] its date in the event's own zone
  * @property {string} [end]
  * @property {string} [unknownZone]
  * @property {{frequency: string, interval: number, days: string | null, count?: number, until?: string}} [repeats]
@@ -44,14 +45,14 @@ const ANSWERS = ['accepted', 'tentative', 'declined'];
 /** @type {(a?: Person, b?: Person) => boolean} */
 const same = (a, b) => Boolean(a?.email) && a?.email?.toLowerCase() === b?.email?.toLowerCase();
 
-/** @param {Pick<CalendarEvent, 'repeats' | 'isOccurrence'>} event */
-export function repetition({repeats, isOccurrence}) {
+/** @param {Pick<CalendarEvent, 'repeats' | 'isOccurrence' | 'start' | 'startDay'>} event */
+export function repetition({repeats, isOccurrence, start, startDay}) {
   if (!repeats) return isOccurrence && t('event.occurrence');
   const {frequency, interval, days, count, until} = repeats;
   const rule = knows(`event.${frequency}`) ? t(`event.${frequency}`, {count: interval}) : t('event.repeats');
   return [
     rule,
-    frequency === 'weekly' && days && formatWeekdays(locale, days),
+    frequency === 'weekly' && days && formatWeekdays(locale, localWeekdays(days, start, startDay)),
     count && t('event.times', {count}),
     until && t('event.until', {date: formatTime(locale, until, {dateStyle: 'long'})}),
   ].filter(Boolean).join(' · ');
@@ -267,6 +268,12 @@ export async function eventCard(email, event) {
     notes.append(row('calendar', found));
     notes.hidden = !found.length;
   }));
+  const written = h('div.event-extras', note && h('p.lines', note));
+  Promise.all([import('./calendar/notes.js'), loadWords('calendar')]).then(([{extrasOf, shownNotes}]) => {
+    const extras = event.text && ['invitation', 'update', 'event'].includes(event.kind) ? extrasOf(event.text) : undefined;
+    fill(written, extras?.join && row('call', extras.join), note && row('drafts', shownNotes(note)),
+      extras?.files && row('attach', extras.files));
+  }).catch(console.warn);
   const file = {blobId: event.blobId, name: 'event.ics', type: 'text/calendar'};
   return h('div.event', {role: 'group', 'aria-label': t(`event.kind.${event.kind}`), 'data-kind': event.kind},
     h('div.event-head',
@@ -281,6 +288,6 @@ export async function eventCard(email, event) {
       : h('bdi', location)),
     who.length && row('public', who),
     notes,
-    note && h('p.lines', note),
+    written,
     event.canBeAnswered && !email.isAttached && await answerButtons(email, event, looked));
 }

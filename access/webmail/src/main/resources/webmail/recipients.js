@@ -69,7 +69,7 @@ function suggestionsFor(text, taken, contacts) {
 const addressLine = ({email, members}) =>
   members ? nameList(members.slice(0, 3).map(nameOf)) + (members.length > 3 ? ` +${members.length - 3}` : '') : email;
 
-/** Edits `people` in place. Returns the element, and `commit`, which takes in what is typed so far. */
+/** Edits `people` in place. `commit` takes in what is typed so far; `read` gives the people with it. */
 export function recipientField(name, label, people, edited) {
   let suggestions = [];
   let contacts = [];
@@ -132,10 +132,11 @@ export function recipientField(name, label, people, edited) {
 
   const commit = () => input.value.trim() && add(parseAddresses(input.value));
 
-  function typed() {
+  function typed({isComposing}) {
     clearTimeout(timer);
-    if (/@[^"]*[,;]\s*$/.test(input.value)) return commit();
+    if (!isComposing && /@[^"]*[,;]\s*$/.test(input.value)) return commit();
     suggest();
+    edited();
     const text = input.value.trim();
     if (text.length < 2) return;
     const learnContacts = () => quietly(findRecipients(text).then(found => {
@@ -170,5 +171,5 @@ export function recipientField(name, label, people, edited) {
 
   drawChips();
   const element = h('div.header', h('label', {for: input.id}, label), h('div.recipients', chips, input, options));
-  return {element, input, commit};
+  return {element, input, commit, read: () => [...people, ...parseAddresses(input.value)]};
 }

@@ -1,6 +1,6 @@
 // @ts-check
 // The dialog in which an event is made or changed. It hands on only what the reader has changed.
-import {buttons, confirmed, dialog, form} from '../dialogs.js';
+import {buttons, dialog, form} from '../dialogs.js';
 import {checkbox, field, h, select} from '../dom.js';
 import {t} from '../words.js';
 import {account, calendars, hide, isHidden, titleOf} from './calendars.js';
@@ -8,10 +8,12 @@ import {fetchItem, isGuest, isPrivate, loadZone, moveEvent, newHref, saveEdit, s
 import {reminderField, textField, timeFields} from './fields.js';
 import {guestFields} from './guests.js';
 import {Item, leadsOf, says, startOf, value} from './item.js';
+import {editableNotes} from './notes.js';
 import {askScope, mayLoseExceptions} from './questions.js';
+import {mayBookRooms} from './rooms.js';
 import {ruleField} from './rule-field.js';
 import {newItem, ruleOf, untilWall} from './series.js';
-import {dateText, isDate, ownZone} from './times.js';
+import {LOCAL, dateText, instantOf, isDate, ownZone} from './times.js';
 
 /** @typedef {import('./events.js').Occurrence} Occurrence */
 /** @typedef {import('./series.js').Edit} Edit */
@@ -33,6 +35,15 @@ function shownRule(item) {
 }
 
 /**
+ * A series in UTC is shown in the reader's zone, unless its rule would name other days there.
+ * @type {(item: Item, chosen: Occurrence) => string | undefined}
+ */
+function shownZone(item, {id, start}) {
+  const {tzid, utc} = item.clock(startOf(item.main ?? item.events[0]));
+  return id && utc && !start.startsWith(dateText(LOCAL.toWall(instantOf(start)))) ? 'UTC' : tzid;
+}
+
+/**
  * @param {Period} period
  * @param {Occurrence | undefined} chosen
  * @param {Item} item
@@ -46,7 +57,7 @@ function editorFields(period, chosen, item) {
   const usual = chosen?.calendar ?? targets.find(each => !isHidden(each)) ?? targets[0];
   const choice = select({}, targets.map(each => [each.href, titleOf(each) + (each.isShared ? ` (${each.owner})` : '')]), usual.href);
   const target = () => targets.find(each => each.href === choice.value) ?? usual;
-  const times = timeFields(period, item, chosen && startOf(item.main ?? item.events[0])[1].tzid, () => rule.update());
+  const times = timeFields(period, item, chosen && shownZone(item, chosen), () => rule.update());
   const rule = ruleField(shownRule(item), times.day);
   const reminders = reminderField(chosen ? leadsOf(event) : isDate(period.start) ? [] : [USUAL_LEAD]);
   const place = textField(t('calendar.location'), 'location', value(event, 'location'));
@@ -63,7 +74,7 @@ function editorFields(period, chosen, item) {
     (!chosen || item.main) && rule.element,
     place,
     account.schedules && guests.element,
-    field(t('calendar.notes'), h('textarea', {name: 'description', rows: 3}, value(event, 'description'))),
+    field(t('calendar.notes'), h('textarea', {name: 'description', rows: 3}, editableNotes(value(event, 'description')))),
   ];
   const isFree = chosen ? says(event, 'transp', 'TRANSPARENT') : isDate(period.start);
   const element = h('div.form', organizers,
@@ -107,7 +118,7 @@ async function saveChanges(chosen, edit, target) {
     // A calendar, and privacy, belong to a whole series.
     const whole = moves || edit.values?.class !== undefined || edit.rule === null;
     const scope = await askScope(chosen, 'save', whole ? ['all'] : edit.rule ? ['following', 'all'] : undefined);
-    if (!scope || !await saveEdit(chosen, scope, edit, mayLoseExceptions)) return false;
+    if (!scope || !await saveEdit(chosen, scope, edit, mayLoseExceptions, mayBookRooms)) return false;
   }
   if (moves) await moveEvent(chosen, target);
   return true;
@@ -124,22 +135,14 @@ export async function editEvent(given) {
     if (chosen) return saveChanges(chosen, read(), target());
     const edit = /** @type {Edit & {times: Period}} */ (read());
     await loadZone(edit.times.zone ?? ownZone());
-    await thenReload(store(newHref(target()), newItem(edit)));
+    const made = newItem(edit);
+    if (!await mayBookRooms(made, edit.times.start)) return false;
+    await thenReload(store(newHref(target()), made));
     if (isHidden(target())) hide(target(), false);
     return true;
   }
 
-  let isEdited = false;
-  element.addEventListener('input', () => isEdited = true);
   const title = !chosen ? t('calendar.new') : isInvited ? summaryOf(chosen) : t('calendar.editEvent');
-  await dialog(title, close => {
-    const sheet = form(async () => await save() && close(), element, buttons(close, t('save')));
-    // Escape also closes lists of suggestions, so it is easily pressed once too often.
-    sheet.addEventListener('keydown', async (/** @type {KeyboardEvent} */ event) => {
-      if (event.key !== 'Escape' || !isEdited) return;
-      event.preventDefault();
-      if (await confirmed(t('calendar.discardTitle'), t('calendar.discardText'), t('calendar.discard'))) close();
-    });
-    return sheet;
-  }, 'broad.editor.calendar-editor');
+  await dialog(title, close => form(async () => await save() && close(), element, buttons(close, t('save'))),
+    'broad.editor.calendar-editor');
 }
