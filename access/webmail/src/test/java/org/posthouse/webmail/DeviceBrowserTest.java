@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.posthouse.webmail.MailTab.FIXTURE;
 
 import com.google.gson.JsonObject;
-import com.microsoft.playwright.CDPSession;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Path;
@@ -13,7 +12,6 @@ import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicReference;
 import org.assertj.core.api.Assertions;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
@@ -23,17 +21,6 @@ import org.posthouse.jmap.web.WebClient;
 
 /// Installing, `mailto:` links and notifications.
 class DeviceBrowserTest {
-    private static final String SHOWN = """
-            async () => (await (await navigator.serviceWorker.getRegistration('/mail/')).getNotifications())
-              .map(each => `${each.title}: ${each.body}`)""";
-
-    /// The browser's own push service is out of reach, so the test plays that part.
-    private static final String OWN_PUSH_SERVICE = """
-            endpoint => {
-              PushManager.prototype.getSubscription = async () => null;
-              PushManager.prototype.subscribe = async () => ({toJSON: () => ({endpoint})});
-            }""";
-
     @Test
     void theManifestHasIconsThatLoadAndAMailtoHandlerThatWrites() throws IOException {
         try (MailTab tab = MailTab.open(FIXTURE.user())) {
@@ -72,13 +59,7 @@ class DeviceBrowserTest {
                 })) {
             FIXTURE.pushes.allowOnly(service);
             tab.page.context().grantPermissions(List.of("notifications"));
-            tab.page.evaluate(OWN_PUSH_SERVICE, "https://127.0.0.1:" + service.port() + "/push");
-            CDPSession tools = tab.page.context().newCDPSession(tab.page);
-            var registration = new AtomicReference<String>();
-            tools.on("ServiceWorker.workerRegistrationUpdated", event -> event.getAsJsonArray("registrations")
-                    .forEach(each -> registration.set(
-                            each.getAsJsonObject().get("registrationId").getAsString())));
-            tools.send("ServiceWorker.enable");
+            var device = new BrowserPushes(tab.page, service);
 
             tab.withText(".side-foot a", "Settings").click();
             tab.page.getByLabel("Notify me of new mail").check();
@@ -92,15 +73,11 @@ class DeviceBrowserTest {
             FIXTURE.add(user, "From: Jonas Berg <jonas@partner.example>\r\nSubject: While away\r\n\r\nText\r\n");
             tab.page.waitForCondition(() -> {
                 for (String push = pushes.poll(); push != null; push = pushes.poll()) {
-                    JsonObject message = new JsonObject();
-                    message.addProperty("origin", FIXTURE.uri("").toString());
-                    message.addProperty("registrationId", registration.get());
-                    message.addProperty("data", push);
-                    tools.send("ServiceWorker.deliverPushMessage", message);
+                    device.deliver(push);
                 }
-                return !tab.page.evaluate(SHOWN).equals(List.of());
+                return !device.shown.isEmpty();
             });
-            Assertions.assertThat(tab.page.evaluate(SHOWN)).isEqualTo(List.of("Jonas Berg: While away"));
+            Assertions.assertThat(device.shown).containsExactly("Jonas Berg: While away");
         } finally {
             FIXTURE.pushes.allowNone();
         }

@@ -5,11 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.posthouse.webmail.MailTab.FIXTURE;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.google.gson.JsonObject;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserType;
-import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Page;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,7 +17,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.jmap.web.OwnWeb;
-import org.posthouse.jmap.web.WebClient;
 import org.posthouse.testkit.Installed;
 import org.posthouse.testkit.Wait;
 
@@ -31,16 +27,9 @@ class SafariPushBrowserTest {
             "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost",
             "--no-proxy-server",
             "--disable-gpu");
-    private static final String OWN_PUSH_SERVICE = """
-            endpoint => {
-              PushManager.prototype.getSubscription = async () => null;
-              PushManager.prototype.subscribe = async () => ({toJSON: () => ({endpoint})});
-            }""";
 
     private final Queue<String> pushes = new ConcurrentLinkedQueue<>();
-    private final Queue<String> shown = new ConcurrentLinkedQueue<>();
-    private String registration;
-    private CDPSession tools;
+    private BrowserPushes device;
     private Page page;
 
     @Test
@@ -61,8 +50,7 @@ class SafariPushBrowserTest {
             page.setDefaultTimeout((double) Wait.PATIENCE.toMillis());
             page.context().addCookies(tab.page.context().cookies());
             page.navigate(FIXTURE.uri("/mail/#page=general").toString());
-            page.evaluate(OWN_PUSH_SERVICE, "https://127.0.0.1:" + service.port() + "/push");
-            observe();
+            device = new BrowserPushes(page, service);
             page.getByLabel("Notify me of new mail").check();
             assertThat(page.locator(".toast")).hasText("Notifications are on.");
             assertThat(deliver(next(pushes))).as("the verification").isEqualTo("Notifications are on.");
@@ -79,28 +67,6 @@ class SafariPushBrowserTest {
         }
     }
 
-    private void observe() {
-        tools = page.context().newCDPSession(page);
-        tools.on("ServiceWorker.workerRegistrationUpdated", event -> event.getAsJsonArray("registrations")
-                .forEach(each -> registration =
-                        each.getAsJsonObject().get("registrationId").getAsString()));
-        tools.send("ServiceWorker.enable");
-        tools.on("BackgroundService.backgroundServiceEventReceived", event -> {
-            JsonNode told = WebClient.json(event.toString()).get("backgroundServiceEvent");
-            if (told.get("eventName").asText().equals("Notification displayed")) {
-                told.get("eventMetadata")
-                        .valueStream()
-                        .filter(each -> each.get("key").asText().equals("Title"))
-                        .forEach(each -> shown.add(each.get("value").asText()));
-            }
-        });
-        JsonObject notifications = new JsonObject();
-        notifications.addProperty("service", "notifications");
-        tools.send("BackgroundService.startObserving", notifications);
-        notifications.addProperty("shouldRecord", true);
-        tools.send("BackgroundService.setRecording", notifications);
-    }
-
     private String next(Queue<String> queue) {
         page.waitForCondition(() -> !queue.isEmpty());
         return queue.remove();
@@ -108,11 +74,7 @@ class SafariPushBrowserTest {
 
     /// Returns the title of the notification.
     private String deliver(String push) {
-        JsonObject message = new JsonObject();
-        message.addProperty("origin", FIXTURE.uri("").toString());
-        message.addProperty("registrationId", registration);
-        message.addProperty("data", push);
-        tools.send("ServiceWorker.deliverPushMessage", message);
-        return next(shown);
+        device.deliver(push);
+        return next(device.shown).split(": ")[0];
     }
 }
