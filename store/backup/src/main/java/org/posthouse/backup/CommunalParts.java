@@ -3,6 +3,7 @@ package org.posthouse.backup;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,8 +17,11 @@ import org.posthouse.mailstore.StoreSnapshot.Folder;
 /// Follows the saved public or shared folders to the virtual servers that have them now.
 ///
 /// The directory does not list these folders. A top-level one has moved if its server lacks it, and another has a
-/// folder of its tree with the same name and UIDVALIDITY.
+/// folder of its tree with the same name and UIDVALIDITY. A restore changes that value, so a namesake that the restore
+/// point does not know also counts if it has a saved message.
 final class CommunalParts {
+    private static final int PAGES_COMPARED = 8;
+
     private final Restoring job;
     private final ClusterImage image;
     private final String owner;
@@ -52,12 +56,18 @@ final class CommunalParts {
             Map<String, List<Folder>> byHome = new TreeMap<>(own ? Map.of(group, new ArrayList<>()) : Map.of());
             for (var tree : trees(saved).entrySet()) {
                 Optional<String> home = movedTo(
-                        tree.getValue(), from, own ? image.virtualServers().keySet() : Set.of(group));
+                        point,
+                        saved,
+                        tree.getValue(),
+                        from,
+                        own ? image.virtualServers().keySet() : Set.of(group));
                 if (own || home.isPresent()) {
                     byHome.computeIfAbsent(home.orElse(from), _ -> new ArrayList<>())
                             .addAll(tree.getValue());
                 } else if (tree.getKey().equalsIgnoreCase(wanted) && !live(from).containsKey(tree.getKey())) {
                     String to = movedTo(
+                                    point,
+                                    saved,
                                     tree.getValue(),
                                     from,
                                     image.virtualServers().keySet())
@@ -84,19 +94,49 @@ final class CommunalParts {
                 .collect(Collectors.groupingBy(CommunalParts::top, TreeMap::new, Collectors.toList()));
     }
 
-    private Optional<String> movedTo(List<Folder> tree, String from, Set<String> candidates) {
+    private Optional<String> movedTo(
+            Point point, Point.Account saved, List<Folder> tree, String from, Set<String> candidates)
+            throws IOException {
         if (candidates.contains(from) && live(from).containsKey(top(tree.getFirst()))) {
             return Optional.empty(); // the usual case, for which no other server is asked
         }
-        return candidates.stream()
-                .filter(other -> tree.stream()
-                        .anyMatch(folder -> isSame(folder, live(other).get(folder.name()))))
-                .findFirst()
-                .filter(_ -> !live(from).containsKey(top(tree.getFirst())));
+        for (String other : candidates) {
+            for (Folder folder : tree) {
+                Folder present = live(other).get(folder.name());
+                if (present != null
+                        && (present.uidValidity() == folder.uidValidity()
+                                || (!wasOn(point, other, folder) && sharesMail(saved, folder, other, present)))) {
+                    return Optional.of(other).filter(_ -> !live(from).containsKey(top(folder)));
+                }
+            }
+        }
+        return Optional.empty();
     }
 
-    private static boolean isSame(Folder saved, Folder present) {
-        return present != null && present.uidValidity() == saved.uidValidity();
+    private boolean wasOn(Point point, String group, Folder namesake) throws IOException {
+        Optional<Point.Ref> ref = Optional.ofNullable(point.servers().get(group))
+                .map(server -> server.accounts().get(owner));
+        return ref.isPresent()
+                && trees(job.reader().read(ref.get(), Point.Account.class)).containsKey(top(namesake));
+    }
+
+    /// Compares the newest saved messages, which are the last to expire.
+    private boolean sharesMail(Point.Account saved, Folder folder, String group, Folder present) throws IOException {
+        Set<Long> marks = new HashSet<>();
+        for (StoreSnapshot.Page page :
+                folder.pages().reversed().stream().limit(PAGES_COMPARED).toList()) {
+            for (var item : job.reader().readableItems(saved.items(folder, page))) {
+                marks.add(MailRestore.mark(item.message()));
+            }
+        }
+        for (StoreSnapshot.Page page : present.pages()) {
+            if (job.live().of(group).messages(present.id(), page.firstUid()).stream()
+                    .map(MailRestore::mark)
+                    .anyMatch(marks::contains)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// A server that is down must not block the restore of another.
