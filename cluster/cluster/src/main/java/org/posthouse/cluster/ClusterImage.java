@@ -61,7 +61,7 @@ public record ClusterImage(
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = OmitDefault.class)
         Registry registry) {
     /// The feature level that this release writes and reads.
-    public static final int FEATURE_LEVEL = 27;
+    public static final int FEATURE_LEVEL = 28;
 
     /// From this level on machines join unattended, DKIM keys rotate and other servers' reports are read.
     public static final int UNATTENDED_LEVEL = 27;
