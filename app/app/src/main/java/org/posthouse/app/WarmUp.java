@@ -107,9 +107,13 @@ public final class WarmUp {
             LoginThrottle throttle = new LoginThrottle(LoginThrottle.Limits.DEFAULT, System::nanoTime);
             ImapServer server = new ImapServer(
                     new ImapSettings(NAME, true, ImapLimits.DEFAULT, _ -> 0, Sharing.UNCHECKED, throttle));
-            for (int i = 0; i < SESSIONS && !tookOver.getAsBoolean(); i++) {
+            for (int i = 0; i < SESSIONS; i++) {
+                if (tookOver.getAsBoolean()) {
+                    return;
+                }
                 session(server, login);
             }
+            DeliveryRehearsal.run(((Login.Serve) login.goOn(USER)).store(), tookOver);
         });
     }
 

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.delivery.Trace;
 
 class WarmUpTest {
     @TempDir
@@ -16,7 +17,9 @@ class WarmUpTest {
     void sessionsGoThroughAndNothingIsLeft() throws Exception {
         Path folder = dir.resolve("warm-up");
         Files.createDirectories(folder.resolve("left/by/a/process")); // that was killed
+        var counts = Trace.COUNTS.read();
         WarmUp.run(folder);
+        assertThat(Trace.COUNTS.read()).as("rehearsed mail is not counted").isEqualTo(counts);
         assertThat(dir).isEmptyDirectory();
     }
 

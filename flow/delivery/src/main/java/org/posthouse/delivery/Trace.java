@@ -18,6 +18,9 @@ public final class Trace {
     /// Steps so far; those of delivery count once for each recipient.
     public static final Counters<Event> COUNTS = new Counters<>(Event.class);
 
+    /// While this is bound, steps are neither kept nor counted.
+    public static final ScopedValue<Boolean> REHEARSING = ScopedValue.newInstance();
+
     private static final int WAITING_MAX = 20_000;
     private static final int RECIPIENTS_MAX = 20;
     private static final BlockingQueue<Step> WAITING = new LinkedBlockingQueue<>(WAITING_MAX);
@@ -81,6 +84,9 @@ public final class Trace {
     }
 
     public static void note(long millis, String id, Event event, String sender, List<String> recipients, String text) {
+        if (REHEARSING.isBound()) {
+            return;
+        }
         COUNTS.add(
                 event,
                 switch (event) {
