@@ -11,6 +11,7 @@ import org.posthouse.agent.AgentNode;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.agent.NodeSettings;
 import org.posthouse.agent.OwnershipAuthority;
+import org.posthouse.agent.Preloading;
 import org.posthouse.delivery.SkippedExtras;
 import org.posthouse.feature.Feature;
 import org.posthouse.feature.LocalNode;
@@ -93,6 +94,7 @@ public final class NodeProcess {
     }
 
     private NodeAgent startAsProcess() throws IOException {
+        Preloading.start();
         TextSet.readAlsoFrom(setup.folder());
         clock.resume();
         NodeAgent agent = start(_ -> List.of());

@@ -1,6 +1,7 @@
 package org.posthouse.cli;
 
 import java.io.PrintWriter;
+import org.posthouse.services.machine.ClusterFolder;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -19,6 +20,14 @@ abstract class LocalCommand {
             given = given.getParseResult().subcommand().commandSpec().commandLine();
         }
         return new ParameterException(given, message);
+    }
+
+    /// Returns the sample cluster if it has a process of this name.
+    final ClusterFolder known(ClusterFolder folder, String name) {
+        if (!folder.processes().contains(name)) {
+            throw wrong("there is no '" + name + "' here, but " + String.join(", ", folder.processes()));
+        }
+        return folder;
     }
 
     /// Says what is done now, on standard error.

@@ -83,7 +83,8 @@ public final class Main implements Runnable {
         JavaLogging.join();
         // Without a command there is nothing to do but to say which there are.
         String[] given = arguments.length == 0 ? new String[] {"--help"} : arguments;
-        CommandLine line = commandLineFor(given[0]);
+        boolean runsNode = given.length > 1 && given[0].equals("node") && given[1].equals("run");
+        CommandLine line = runsNode ? onlyNodeRun() : commandLineFor(given[0]);
         if (System.out.charset().equals(StandardCharsets.US_ASCII)) {
             // Without a locale, as under cron, CSV and JSON would lose their other characters.
             line.setOut(new PrintWriter(System.out, true, StandardCharsets.UTF_8));
@@ -130,6 +131,11 @@ public final class Main implements Runnable {
             SendmailCommand.configure(line);
         }
         return line.getSubcommands().isEmpty() ? commandLine() : configured(line);
+    }
+
+    static CommandLine onlyNodeRun() {
+        CommandLine node = new CommandLine(CommandSpec.create()).addSubcommand(new NodeRunCommand());
+        return configured(new CommandLine(new Main()).addSubcommand("node", node));
     }
 
     /// The commands, for tests and campaigns too.

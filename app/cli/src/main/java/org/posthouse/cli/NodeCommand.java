@@ -5,24 +5,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import org.posthouse.app.NodeProcess;
-import org.posthouse.cli.container.HealthFile;
-import org.posthouse.cli.container.NodeReadiness;
 import org.posthouse.cluster.change.Command.AddNode;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.StatusQuery;
 import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.DetachedProcesses;
-import org.posthouse.services.machine.Installation;
 import org.posthouse.services.machine.Machine;
-import org.posthouse.services.machine.MachineService;
-import org.posthouse.services.machine.NodeSetup;
-import org.posthouse.services.machine.OwnAddress;
 import org.posthouse.services.machine.SampleCluster;
-import org.posthouse.wire.Rush;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,11 +21,10 @@ import picocli.CommandLine.Parameters;
 /// The `node` commands that act on this machine, or on the processes of a sample cluster.
 @Command(
         name = "node",
+        subcommands = NodeRunCommand.class,
         mixinStandardHelpOptions = true,
         description = "Manage nodes. In a sample cluster, also kill, freeze, start and stop nodes and front ends.")
 final class NodeCommand extends OperatorCommand {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeCommand.class);
-    private static final int EXIT_TO_RESTART = 75; // EX_TEMPFAIL
     private static final Duration TAKEN_OVER_MAX = Duration.ofSeconds(30);
     private static final Duration JOINED_MAX = Duration.ofMinutes(2);
 
@@ -214,55 +202,8 @@ final class NodeCommand extends OperatorCommand {
         return lost(dir, name, wait, name + " (process " + process.pid() + ") was stopped.");
     }
 
-    @Command(name = "run", mixinStandardHelpOptions = true, description = "Run this machine's node in the foreground.")
-    int run(
-            @Mixin DirOption dir,
-            @Parameters(paramLabel = "NAME", arity = "0..1", description = "The node, in a sample cluster.")
-                    Optional<String> name)
-            throws Exception {
-        Precedence.take();
-        Rush.watch();
-        FolderAccess.requireEntry(dir.path());
-        Installation installation = dir.open();
-        NodeSetup setup =
-                switch (installation) {
-                    case Machine machine -> {
-                        OwnAddress.await(machine, MachineService.NODE);
-                        yield machine.node();
-                    }
-                    case ClusterFolder sample -> {
-                        String node = name.orElseThrow(() -> wrong("missing NAME: a node of the sample cluster"));
-                        yield known(sample, node).node(node);
-                    }
-                };
-        FolderAccess.requireForNode(dir.path(), setup.folder());
-        RecoveryJournal.requireNone(setup);
-        NodeProcess.run(setup, agent -> {
-            if (installation instanceof Machine machine) {
-                OwnAddress.watch(
-                        machine, setup, agent.linkAddress().getAddress(), agent::seekNodes, NodeCommand::restart);
-                Doorkeeper _ = Doorkeeper.start(machine, agent);
-                HealthFile.keep(new NodeReadiness(setup.name(), agent));
-            }
-        });
-        return CommandLine.ExitCode.OK;
-    }
-
-    /// Ends the node in order; its service manager starts it again.
-    private static void restart(String reason) {
-        LOG.warn("This node exits, to be started again: {}.", reason);
-        System.exit(EXIT_TO_RESTART);
-    }
-
     private ProcessHandle living(ClusterFolder folder, String name) throws IOException {
         return DetachedProcesses.find(known(folder, name).process(name))
                 .orElseThrow(() -> new IOException(name + " is not running"));
-    }
-
-    private ClusterFolder known(ClusterFolder folder, String name) {
-        if (!folder.processes().contains(name)) {
-            throw wrong("there is no '" + name + "' here, but " + String.join(", ", folder.processes()));
-        }
-        return folder;
     }
 }

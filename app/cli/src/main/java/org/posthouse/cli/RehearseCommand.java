@@ -89,6 +89,7 @@ final class RehearseCommand implements Callable<Integer> {
                 }
             }
             status(folder);
+            var _ = Main.onlyNodeRun().parseArgs("node", "run");
         }
     }
 

@@ -35,6 +35,11 @@ public final class Json {
 
     private Json() {}
 
+    /// Builds what reads a type, which otherwise its first reader waits for.
+    static void prepare(Class<?> type) {
+        var _ = MAPPER.readerFor(type);
+    }
+
     public static byte[] bytes(Object value) {
         try {
             return MAPPER.writeValueAsBytes(value);

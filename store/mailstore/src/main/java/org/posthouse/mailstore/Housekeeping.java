@@ -34,7 +34,7 @@ public final class Housekeeping implements AutoCloseable {
     private static final Duration EXPUNGED_ON_FULL_DISK = Duration.ofMinutes(10);
     private static final Duration SAVE_EVERY = Duration.ofMinutes(1);
     private static final Duration FLUSH_EVERY = Duration.ofSeconds(10);
-    private static final int FLUSH_BATCHES_MIN = 500;
+    private static final int FLUSH_BATCHES_MIN = 50;
     private static final int FAILURES_MAX = 5;
     private static final AtomicLong APPLIED_IN_PROCESS = new AtomicLong();
 

@@ -359,9 +359,9 @@ final class HousekeepingTest {
         open(StoreSettings.defaults());
         int before = tablesAfter(0, 0);
 
-        assertThat(tablesAfter(100, 20)).as("few writes").isEqualTo(before);
-        assertThat(tablesAfter(400, 21)).as("enough writes").isEqualTo(before + 1);
-        assertThat(tablesAfter(500, 30)).as("too soon").isEqualTo(before + 1);
+        assertThat(tablesAfter(10, 20)).as("few writes").isEqualTo(before);
+        assertThat(tablesAfter(40, 21)).as("enough writes").isEqualTo(before + 1);
+        assertThat(tablesAfter(50, 30)).as("too soon").isEqualTo(before + 1);
         assertThat(tablesAfter(0, 31)).as("late enough").isEqualTo(before + 2);
         assertThat(tablesAfter(1, 50)).as("few writes again").isEqualTo(before + 2);
     }

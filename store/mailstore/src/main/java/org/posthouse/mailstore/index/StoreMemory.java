@@ -13,8 +13,8 @@ public final class StoreMemory implements AutoCloseable {
     private static final int BACKGROUND_THREADS = 2;
 
     static {
-        BodyCodec.loadLibrary();
         RocksDB.loadLibrary();
+        BodyCodec.loadLibrary();
     }
 
     private final LRUCache cache;
