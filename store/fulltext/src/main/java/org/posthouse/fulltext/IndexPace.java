@@ -45,15 +45,21 @@ final class IndexPace {
         if (worked < WORK_NANOS) {
             return;
         }
-        rest.accept(Duration.ofNanos(restAfter(worked, Processors::busy)));
+        long left = restAfter(worked, Processors::busy);
+        do { // A long rest ends once no more mail comes in.
+            busy = false;
+            rest.accept(Duration.ofNanos(Math.min(left, REST_NANOS_MAX)));
+            left -= REST_NANOS_MAX;
+        } while (left > 0 && busy);
         begin();
     }
 
     /// The length of the rest that begins now. What was done meanwhile counts for this one only.
     long restAfter(long workedNanos, BooleanSupplier processorsBusy) {
-        int rests = busy ? RESTS_WHILE_BUSY * (processorsBusy.getAsBoolean() ? Processors.SLOWER : 1) : 1;
+        int slower = busy && processorsBusy.getAsBoolean() ? Processors.SLOWER : 1;
+        int rests = busy ? RESTS_WHILE_BUSY : 1;
         busy = false;
-        return Math.min(REST_NANOS_MAX, workedNanos * rests);
+        return slower * Math.min(REST_NANOS_MAX, workedNanos * rests);
     }
 
     /// Whether no more work is wanted.

@@ -15,15 +15,18 @@ final class PartStream extends InputStream {
     private final OpenMessage message;
     private final MimePart part;
     private final TransferDecoder decoder;
-    private final byte[] raw = new byte[CHUNK_BYTES];
-    private final byte[] plain = new byte[CHUNK_BYTES + TransferDecoder.HELD_BYTES_MAX];
-    private final ByteBuffer decoded = ByteBuffer.wrap(plain, 0, 0);
+    private final byte[] raw;
+    private final byte[] plain;
+    private final ByteBuffer decoded;
     private long at;
 
     PartStream(OpenMessage message, MimePart part) {
         this.message = message;
         this.part = part;
         this.decoder = TransferDecoder.of(part.headers().first("Content-Transfer-Encoding"));
+        this.raw = new byte[Math.clamp(part.bodyLength(), 1, CHUNK_BYTES)]; // a message may have thousands of parts
+        this.plain = new byte[raw.length + TransferDecoder.HELD_BYTES_MAX];
+        this.decoded = ByteBuffer.wrap(plain, 0, 0);
         this.at = part.bodyStart();
     }
 

@@ -31,8 +31,10 @@ class IndexPaceTest {
     }
 
     @Test
-    void noRestIsLongerThanASecond() {
+    void aCostlyMessageIsFollowedByOneSecondOfRestOrTenOnABusyMachine() {
         pace.busy();
-        assertThat(restMillis(500, true)).isEqualTo(1_000);
+        assertThat(restMillis(500, false)).isEqualTo(1_000);
+        pace.busy();
+        assertThat(restMillis(500, true)).isEqualTo(10_000);
     }
 }
