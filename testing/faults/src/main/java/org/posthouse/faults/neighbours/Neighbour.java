@@ -3,6 +3,7 @@ package org.posthouse.faults.neighbours;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.regex.Matcher;
@@ -29,14 +30,20 @@ final class Neighbour implements AutoCloseable {
     final String address;
     final DavClient web;
     private final RunningSample cluster;
+    private final URI https;
     private ImapClient imap; // null until it is used
     private SmtpClient smtp; // the same
 
     Neighbour(RunningSample cluster, String address) throws IOException {
+        this(cluster, cluster.https(), address);
+    }
+
+    private Neighbour(RunningSample cluster, URI https, String address) {
+        this.https = https;
         this.cluster = cluster;
         this.address = address;
         // Collecting whole answers would pause this JVM, and with it the ordinary users that it times.
-        this.web = new DavClient(cluster.https(), address, RunningSample.PASSWORD).keeping(256 << 10);
+        this.web = new DavClient(https, address, RunningSample.PASSWORD).keeping(256 << 10);
     }
 
     /// Adds a user to the virtual server that everybody shares.
@@ -44,6 +51,11 @@ final class Neighbour implements AutoCloseable {
         String address = name + "@example.org";
         cluster.command("user", "add", address, "--weak", "--password=" + RunningSample.PASSWORD);
         return address;
+    }
+
+    /// Does not ask `status` for the port again, which would count against the ordinary users.
+    Neighbour anotherConnection() {
+        return new Neighbour(cluster, https, address);
     }
 
     Neighbour newColleague() throws IOException {

@@ -31,8 +31,9 @@ import picocli.CommandLine.Option;
                 + " and beside ordinary users. No node may exit, no resource restart and no owner change.")
 public final class NeighboursCampaign extends Campaign {
 
-    /// A sample cluster has half that heap, and no optimising compiler.
-    private static final String AS_IN_CONTAINER = "-Xms384m -Xmx512m -XX:TieredStopAtLevel=4";
+    /// A sample cluster has half that heap, and no optimising compiler. It also takes precedence over its clients.
+    private static final String AS_IN_CONTAINER =
+            "-Dposthouse.priority.keep=true -Xms384m -Xmx512m -XX:TieredStopAtLevel=4";
 
     private static final long REQUEST_MILLIS_GOAL = 10_000;
     private static final double SLOWDOWN_GOAL = 3;
@@ -120,10 +121,10 @@ public final class NeighboursCampaign extends Campaign {
         var _ = ordinary.takeTimes();
         letPass(Duration.ofSeconds(seconds).dividedBy(2));
         alone.addAll(ordinary.takeTimes());
-        List<Map.Entry<String, CostlyCase.Attempt>> prepared = new ArrayList<>();
+        List<Map.Entry<Neighbour, CostlyCase.Attempt>> prepared = new ArrayList<>();
         for (int n = 0; n < users; n++) {
             try (Neighbour user = new Neighbour(cluster, Neighbour.add(cluster, worst.name() + n))) {
-                prepared.add(Map.entry(user.address, worst.setup().prepare(user)));
+                prepared.add(Map.entry(user, worst.setup().prepare(user)));
             } catch (IOException e) {
                 report().failed(worst.name() + " could not be prepared: " + e.getMessage());
                 return;
@@ -131,10 +132,12 @@ public final class NeighboursCampaign extends Campaign {
         }
         Repeaters crowd = new Repeaters();
         var _ = ordinary.takeTimes();
-        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+        // These clients stand for other machines: they must not hold up the ordinary users' threads in this process.
+        try (ExecutorService threads = Executors.newCachedThreadPool(
+                Thread.ofPlatform().priority(Thread.MIN_PRIORITY).factory())) {
             for (int n = 0; n < connections; n++) {
                 var user = prepared.get(n % users);
-                Neighbour connection = new Neighbour(cluster, user.getKey());
+                Neighbour connection = user.getKey().anotherConnection();
                 threads.execute(() -> crowd.repeat(user.getValue(), connection, Duration.ofSeconds(seconds)));
             }
         }
