@@ -10,12 +10,12 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import org.posthouse.jmap.protocol.JmapLimits;
 import org.posthouse.jmap.protocol.RequestException;
 import org.posthouse.wire.budget.Budget;
+import org.posthouse.wire.budget.Turnstile;
 
 /// Reads the JSON of a request, within its limits and its budget.
 final class RequestBody {
@@ -50,7 +50,7 @@ final class RequestBody {
         Budget.hold(body.length + tokens * VALUE_BYTES);
         try (Budget.Scope _ = Budget.scope()) {
             Budget.hold(3L * body.length); // the parser's buffers for one long string
-            JsonNode json = JSON.readTree(new InputStreamReader(new ByteArrayInputStream(body), UTF_8.newDecoder()));
+            JsonNode json = JSON.readTree(new InputStreamReader(Turnstile.reading(body), UTF_8.newDecoder()));
             if (json.isMissingNode()) {
                 throw new RequestException("notJSON", "the request is empty");
             }

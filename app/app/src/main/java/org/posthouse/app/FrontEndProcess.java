@@ -27,6 +27,7 @@ import org.posthouse.services.machine.FrontEndSetup;
 import org.posthouse.services.machine.SameMachine;
 import org.posthouse.services.machine.SystemdNotify;
 import org.posthouse.smtp.SmtpOptions;
+import org.posthouse.wire.CipherSpeed;
 import org.posthouse.wire.TlsIdentity;
 import org.posthouse.wire.TrustedClock;
 import org.posthouse.wire.languages.TextSet;
@@ -59,6 +60,7 @@ public final class FrontEndProcess {
         ClockKeeper clock = new ClockKeeper(TrustedClock.system(), setup.folder());
         clock.resume();
         FrontEnd frontEnd = start(setup);
+        Thread.ofPlatform().daemon().name("warm-up").start(CipherSpeed::warmUp);
         clock.start(frontEnd::nodes);
         FrontEndCertificates.start(setup, frontEnd);
         new TraceKeeper(setup.name(), Optional.empty(), frontEnd::nodes, Background.system(), new Random()).start();

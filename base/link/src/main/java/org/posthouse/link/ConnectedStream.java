@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Objects;
 import org.posthouse.wire.Duplex;
+import org.posthouse.wire.budget.Turnstile;
 
 /// A stream on a [LinkConnection]. Its state is guarded by the link's lock. An idle one is small: queues and
 /// conditions come into being when they are first needed.
@@ -522,6 +523,8 @@ final class ConnectedStream implements LinkStream {
     }
 
     private final class Input extends InputStream {
+        private final Turnstile.Meter meter = new Turnstile.Meter();
+
         @Override
         public int read() throws IOException {
             byte[] one = new byte[1];
@@ -530,7 +533,9 @@ final class ConnectedStream implements LinkStream {
 
         @Override
         public int read(byte[] into, int offset, int length) throws IOException {
-            return ConnectedStream.this.read(into, offset, length);
+            int taken = ConnectedStream.this.read(into, offset, length);
+            meter.moved(taken);
+            return taken;
         }
 
         @Override
@@ -551,6 +556,8 @@ final class ConnectedStream implements LinkStream {
     }
 
     private final class Output extends OutputStream {
+        private final Turnstile.Meter meter = new Turnstile.Meter();
+
         @Override
         public void write(int octet) throws IOException {
             ConnectedStream.this.write(new byte[] {(byte) octet}, 0, 1);
@@ -559,6 +566,7 @@ final class ConnectedStream implements LinkStream {
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
             ConnectedStream.this.write(bytes, offset, length);
+            meter.moved(length);
         }
 
         @Override

@@ -4,6 +4,7 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Comparator;
 import javax.crypto.Cipher;
@@ -30,8 +31,8 @@ public final class CipherSpeed {
         return Arrays.stream(suites).sorted(slowLast).toArray(String[]::new);
     }
 
-    /// Gets AES-GCM compiled, in about 0.2 s. The JVM counts calls, not bytes, so otherwise the first 40 MB of a
-    /// transfer are encrypted without the processor's instructions.
+    /// Gets AES-GCM and SHA-256 compiled, in about 0.2 s. The JVM counts calls, not bytes, so otherwise the first
+    /// 40 MB of a transfer are encrypted without the processor's instructions.
     public static void warmUp() {
         if (!AES_IS_FAST) {
             return;
@@ -41,7 +42,9 @@ public final class CipherSpeed {
             SecretKeySpec key = new SecretKeySpec(new byte[32], "AES");
             ByteBuffer plain = ByteBuffer.allocate(40);
             ByteBuffer sealed = ByteBuffer.allocate(64);
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
             for (int i = 0; i < WARM_UP_RECORDS; i++) {
+                digest.update(sealed.array());
                 GCMParameterSpec nonce = new GCMParameterSpec(
                         128, ByteBuffer.allocate(12).putInt(i).array());
                 cipher.init(Cipher.ENCRYPT_MODE, key, nonce);
@@ -50,7 +53,7 @@ public final class CipherSpeed {
                 cipher.doFinal(sealed.flip(), plain.clear());
             }
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("AES-GCM is not available", e);
+            throw new IllegalStateException("AES-GCM or SHA-256 is not available", e);
         }
     }
 

@@ -24,16 +24,20 @@ final class HungUp {
     private static final List<Path> TABLES = List.of(Path.of("/proc/self/net/tcp"), Path.of("/proc/self/net/tcp6"));
     private static final String CLOSE_WAIT = "08";
     private static final String IPV4_IN_IPV6 = "0000000000000000FFFF0000";
-    /// The tables are long where there are many clients.
     private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long FRESH_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+
+    /// The tables are long where there are many clients, so what was read counts for so many times as long as it took.
+    private static final int FRESH_FOR_READS = 50;
+
     private static final Logger LOG = LoggerFactory.getLogger(HungUp.class);
 
     /// The kernel walks its whole hash table for each reader, who keeps a carrier thread meanwhile.
     private static final ReentrantLock READING = new ReentrantLock();
 
-    private static Seen seen = new Seen(Set.of(), System.nanoTime() - 2 * FRESH_NANOS); // under READING
+    private static Seen seen = new Seen(Set.of(), System.nanoTime()); // under READING
 
-    private record Seen(Set<String> closed, long nanos) {}
+    private record Seen(Set<String> closed, long freshUntil) {}
 
     private HungUp() {}
 
@@ -46,8 +50,12 @@ final class HungUp {
     private static Set<String> closed() {
         READING.lock();
         try {
-            if (System.nanoTime() - seen.nanos > FRESH_NANOS) {
-                seen = new Seen(read(), System.nanoTime());
+            long began = System.nanoTime();
+            if (began - seen.freshUntil >= 0) {
+                Set<String> closed = read();
+                long now = System.nanoTime();
+                seen = new Seen(
+                        closed, now + Math.clamp(FRESH_FOR_READS * (now - began), FRESH_NANOS, FRESH_NANOS_MAX));
             }
             return seen.closed;
         } finally {

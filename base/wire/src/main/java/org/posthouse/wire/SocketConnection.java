@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import javax.net.ssl.SSLSocket;
+import org.posthouse.wire.budget.Turnstile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +37,8 @@ final class SocketConnection {
     private final Optional<TlsIdentity> tls;
     private final Watchdog watchdog;
     private final ReentrantLock writing = new ReentrantLock();
+    private final Turnstile.Meter received = new Turnstile.Meter();
+    private final Turnstile.Meter sent = new Turnstile.Meter(); // guarded by `writing`
     private volatile SSLSocket layered;
     private volatile X509Certificate certificate; // that the client is shown there
     private volatile long busySince; // nanoTime of a write or handshake under way, 0 for none
@@ -45,6 +48,7 @@ final class SocketConnection {
     private volatile byte[] farewell;
     private volatile boolean farewellFits = true;
     private boolean farewellSaid; // guarded by `writing`
+    private volatile boolean shakingHands;
     private volatile boolean over;
 
     SocketConnection(Socket socket, Optional<TlsIdentity> tls, Watchdog watchdog) {
@@ -108,6 +112,9 @@ final class SocketConnection {
                 if (taken < 0 && silentTooLong) {
                     throw new SocketTimeoutException("read timed out");
                 }
+                if (shakingHands) {
+                    Turnstile.pass(); // What the client has sent takes milliseconds to answer.
+                }
                 return taken;
             }
         };
@@ -132,6 +139,7 @@ final class SocketConnection {
             upgraded.setEnabledCipherSuites(CipherSpeed.fastestFirst(upgraded.getEnabledCipherSuites()));
             layered = upgraded;
             socket.setSoTimeout((int) Math.max(1, watchdog.deadline().toMillis()));
+            shakingHands = true;
             upgraded.startHandshake();
             socket.setSoTimeout(timeoutBefore);
             return upgraded;
@@ -139,6 +147,7 @@ final class SocketConnection {
             close();
             throw e;
         } finally {
+            shakingHands = false;
             busySince = 0;
         }
     }
@@ -311,7 +320,10 @@ final class SocketConnection {
                         sayFarewell();
                         return -1;
                     }
-                    return in.read(into, offset, length);
+                    int taken = in.read(into, offset, length);
+                    readingSince = 0;
+                    received.moved(taken);
+                    return taken;
                 } catch (SocketException e) {
                     if (farewell != null) {
                         return -1; // the farewell closed the socket under this read
@@ -350,6 +362,8 @@ final class SocketConnection {
                     }
                     busy();
                     out.write(bytes, offset, length);
+                    busySince = 0;
+                    sent.moved(length);
                 } finally {
                     busySince = 0;
                     writing.unlock();

@@ -16,7 +16,7 @@ public final class Budget {
 
     public static final long STEPS_MAX = 300_000_000;
 
-    /// A request that stays below both never waits for admission.
+    /// A request that stays below both needs no admission, unless its own party crowds it out.
     static final long SMALL_STEPS = 4_000_000;
 
     static final long SMALL_BYTES = 2 << 20;
@@ -41,6 +41,7 @@ public final class Budget {
     private long measuredSteps;
     private long smallUntil = SMALL_STEPS;
     private long limitedSteps; // those that were spent outside an item
+    private long lateNanos; // how long the thread waited for a processor after its last pause
     private boolean inItem;
     private boolean finishing;
     private long reportedSteps;
@@ -65,7 +66,7 @@ public final class Budget {
 
     /// Charges work against the request's limit.
     public static void spend(long steps) {
-        if (CURRENT.isBound()) {
+        if (steps != 0 && CURRENT.isBound()) {
             Budget budget = CURRENT.get();
             if (steps > budget.stepsLeft) {
                 throw budget.refuse(new BudgetException(Reason.TOO_LARGE, "the request takes too much work"));
@@ -229,19 +230,25 @@ public final class Budget {
             boolean paced = pass != null && !finishing && steps + more > smallUntil - SMALL_STEPS + UNPACED_STEPS;
             long pause = Math.max(
                     rivals * SLICE_STEPS * STEP_NANOS,
-                    paced ? pass.pace(Math.max(more, SLICE_STEPS) * PACED_STEP_NANOS) : 0);
-            if (pause > 0 || Thread.currentThread().isVirtual()) {
-                // Virtual threads are not preempted, and a mere yield stays on its carrier.
-                LockSupport.parkNanos(1 + pause);
+                    paced ? pass.pace(Math.max(more, SLICE_STEPS) * PACED_STEP_NANOS + lateNanos) : 0);
+            if (pause > 0) {
+                long due = System.nanoTime() + pause;
+                LockSupport.parkNanos(pause);
+                lateNanos = Math.max(0, System.nanoTime() - due);
             }
+            Turnstile.pass();
         }
         steps += more;
     }
 
     private void admit(long wantedSteps, long wantedBytes) {
-        if (pass != null && !finishing && (wantedSteps > smallUntil || wantedBytes > SMALL_BYTES)) {
+        if (pass == null || finishing) {
+            return;
+        }
+        boolean needsPlace = wantedSteps > smallUntil || pass.crowdedOut();
+        if (needsPlace || wantedBytes > SMALL_BYTES) {
             try {
-                pass.admit(wantedSteps > smallUntil, wantedBytes > SMALL_BYTES ? wantedBytes : 0);
+                pass.admit(needsPlace, wantedBytes > SMALL_BYTES ? wantedBytes : 0);
             } catch (BudgetException e) {
                 throw refuse(e);
             }

@@ -25,6 +25,7 @@ public final class RequestGate {
     public static final ScopedValue<Runnable> BEFORE_WAITING = ScopedValue.newInstance();
 
     private static final long MEMORY_GRAIN = 1 << 20;
+    private static final int CROWD = 5;
     private static final int ASIDE_OF_PARTY_MAX = 2;
 
     private static final long POLL_NANOS = Duration.ofMillis(50).toNanos();
@@ -110,6 +111,8 @@ public final class RequestGate {
         private volatile Share share; // null while the request is small
         private volatile boolean closed;
         private boolean computes;
+        private boolean first; // of its party's requests that compute
+        private long pausedNanos; // since it began to compute
         private boolean placed;
         private boolean steppedAside;
         private long placedAt;
@@ -163,15 +166,29 @@ public final class RequestGate {
         long pace(long workedNanos) {
             if (!computes && !closed) {
                 computes = true;
-                computing.merge(party, 1, Integer::sum);
+                first = computing.merge(party, 1, Integer::sum) == 1;
+                pausedNanos = 0;
             }
-            int rounds = (computing.getOrDefault(party, 1) - 1) / limits.placesOfParty();
-            if (placed || steppedAside || patienceNanos <= 0) {
+            if (first || placed || steppedAside || patienceNanos <= 0) {
                 return 0;
             }
-            long pause = Math.min(patienceNanos, rounds * workedNanos);
+            long pause = Math.min(patienceNanos, rounds() * workedNanos);
             patienceNanos -= pause;
+            pausedNanos += pause;
             return pause;
+        }
+
+        /// Whether the request has used up its patience in a crowd of its own party. It then needs a place, or the
+        /// whole crowd would go on at once.
+        boolean crowdedOut() {
+            return computes
+                    && patienceNanos <= 0
+                    && 2 * pausedNanos > limits.patience().toNanos()
+                    && rounds() >= CROWD;
+        }
+
+        private int rounds() {
+            return (computing.getOrDefault(party, 1) - 1) / limits.placesOfParty();
         }
 
         /// Steps aside if it is time to.

@@ -187,5 +187,26 @@ class RequestGateTest {
         assertThat(anns.get(1).pace(10)).as("one other is left").isEqualTo(10);
         assertThat(anns.get(2).pace(100)).as("the rest of its patience").isEqualTo(30);
         assertThat(anns.get(2).pace(100)).isZero();
+        assertThat(anns.get(2).crowdedOut()).as("two are no crowd").isFalse();
+    }
+
+    @Test
+    void inACrowdTheFirstGoesAheadAndOneWithoutPatienceNeedsAPlace() {
+        gate = gate(Duration.ofNanos(50));
+        List<RequestGate.Pass> anns = Stream.generate(() -> gate.new Pass("ann", () -> false))
+                .limit(8)
+                .toList();
+        anns.forEach(pass -> pass.pace(1));
+        assertThat(anns).noneMatch(RequestGate.Pass::crowdedOut);
+
+        assertThat(anns.getFirst().pace(10)).isZero();
+        assertThat(anns.getLast().pace(10)).isEqualTo(43);
+        assertThat(anns).filteredOn(RequestGate.Pass::crowdedOut).containsExactly(anns.getLast());
+
+        anns.getLast().release(0);
+        assertThat(anns.getLast().pace(10)).isZero();
+        assertThat(anns.getLast().crowdedOut())
+                .as("an answer that streams is not cut off")
+                .isFalse();
     }
 }

@@ -93,7 +93,13 @@ public record VComponent(String name, List<VProperty> properties, List<VComponen
         Budget.spend(CALL_STEPS + (long) line.length());
         Budget.hold(BYTES_PER_CHAR * (line.length() + 2L));
         int bytes = 0;
-        for (int at = 0; at < line.length(); ) {
+        while (bytes < Math.min(line.length(), LINE_BYTES_MAX)
+                && line.charAt(bytes) >= ' '
+                && line.charAt(bytes) <= '~') {
+            bytes++;
+        }
+        out.append(line.substring(0, bytes)); // all of most lines
+        for (int at = bytes; at < line.length(); ) {
             int c = line.codePointAt(at);
             at += Character.charCount(c);
             int more = c < 0x80 ? 1 : c < 0x800 ? 2 : c < 0x10000 ? 3 : 4;

@@ -119,6 +119,7 @@ public final class ProductHooks {
         hooks.on(
                 "org.posthouse.wire.HungUp#of",
                 call -> SeededScheduler.current().network().hungUp((Socket) call[0]));
+        hooks.on("org.posthouse.wire.budget.Turnstile#pass", _ -> null);
         hooks.on("org.posthouse.mailstore.Processors#busy", _ -> false);
         hooks.on("org.posthouse.app.NodeProcess#halt", call -> {
             SeededScheduler.current().fail(new IllegalStateException("a node halts: " + call[0]));
@@ -149,6 +150,8 @@ public final class ProductHooks {
     /// Leaves out work that only costs time.
     private static void shortcuts(MethodHooks hooks) throws GeneralSecurityException {
         hooks.on("org.posthouse.app.WarmUp#later", _ -> null);
+        hooks.on("org.posthouse.agent.Preloading#start", _ -> null);
+        hooks.on("org.posthouse.wire.CipherSpeed#warmUp", _ -> null);
         hooks.on("org.posthouse.wire.CipherSpeed#processorHelps", _ -> true);
         hooks.on("org.posthouse.jmap.web.JmapRehearsal#start", _ -> null);
         hooks.on("org.posthouse.certificates.NodeCertificates#startUpkeep", _ -> null);
