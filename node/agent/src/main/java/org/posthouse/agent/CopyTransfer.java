@@ -118,6 +118,11 @@ final class CopyTransfer implements LinkService {
         }
 
         @Override
+        public int featureLevel() {
+            return image.get().featureLevel();
+        }
+
+        @Override
         public ReplicaCopy.Connection connect() throws IOException {
             LinkStream stream =
                     links.openBulk("node:" + node, new Opening(KIND, new TreeMap<>(Map.of("group", server.name()))));

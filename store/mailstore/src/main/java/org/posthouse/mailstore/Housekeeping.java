@@ -13,6 +13,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.posthouse.mailstore.apply.Expiry;
 import org.posthouse.mailstore.derived.Summarizer;
+import org.posthouse.mailstore.index.KeyJournal;
 import org.posthouse.mailstore.index.Keys;
 import org.posthouse.mailstore.index.Meta;
 import org.posthouse.mailstore.segments.Compaction;
@@ -94,6 +95,7 @@ public final class Housekeeping implements AutoCloseable {
     private boolean crowded;
     private long scrubbedNanos;
     private boolean started;
+    private long trimmedAt; // a log index
     private long appliedBefore;
     private long appliedByAllBefore;
     private int yielded; // rounds in a row
@@ -206,6 +208,7 @@ public final class Housekeeping implements AutoCloseable {
         if (nowNanos - savedNanos >= SAVE_EVERY.toNanos()) {
             savedNanos = nowNanos;
             progress.save();
+            trimJournal();
         }
         limitReplay(nowNanos);
         long nanos = Math.min(nowNanos - scrubbedNanos, TimeUnit.SECONDS.toNanos(10));
@@ -216,6 +219,20 @@ public final class Housekeeping implements AutoCloseable {
         scrubber.round(now, TimeUnit.SECONDS.toMillis(store.earliestSeconds()), Duration.ofNanos(nanos));
         if (store.hasRoom()) {
             summarizer.ifPresent(Summarizer::run);
+        }
+    }
+
+    private void trimJournal() {
+        long applied = group.applied().index();
+        if (applied == trimmedAt || !store.hasRoom()) {
+            return;
+        }
+        trimmedAt = applied;
+        Lock using = group.use();
+        try {
+            KeyJournal.trim(group.index(), applied, group.state);
+        } finally {
+            using.unlock();
         }
     }
 

@@ -10,6 +10,7 @@ import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.index.Hashes;
 import org.posthouse.mailstore.index.HotRows;
 import org.posthouse.mailstore.index.Index;
+import org.posthouse.mailstore.index.KeyJournal;
 import org.posthouse.mailstore.index.Keys;
 import org.posthouse.mailstore.index.Meta;
 import org.posthouse.mailstore.index.PrefetchedRows;
@@ -29,6 +30,7 @@ public final class Transaction implements AutoCloseable {
     private final Map<HotRows.Key, Row> rows = new HashMap<>();
     private final List<byte[]> unread = new ArrayList<>(); // keys that went to the batch straight
     private final List<byte[]> cached = new ArrayList<>(); // keys in the batch that readers may have cached
+    private final List<byte[]> logical = new ArrayList<>(); // keys in the batch that the digest covers
     private long digestChange;
 
     private static final class Row {
@@ -79,6 +81,7 @@ public final class Transaction implements AutoCloseable {
 
     /// Writes a logical row that does not exist.
     void insert(byte[] key, byte[] value) {
+        logical.add(key);
         digestChange += Hashes.row(key, value);
         writeUnread(key, value);
     }
@@ -86,6 +89,7 @@ public final class Transaction implements AutoCloseable {
     /// Replaces or deletes (`value` null) a logical row whose value was read otherwise, and which is not looked
     /// at again.
     public void replace(byte[] key, byte[] before, byte[] value) {
+        logical.add(key);
         digestChange -= Hashes.row(key, before);
         if (value != null) {
             digestChange += Hashes.row(key, value);
@@ -147,6 +151,7 @@ public final class Transaction implements AutoCloseable {
                 return;
             }
             if (!row.local) {
+                logical.add(key.bytes);
                 digestChange -= row.before == null ? 0 : Hashes.row(key.bytes, row.before);
                 digestChange += row.now == null ? 0 : Hashes.row(key.bytes, row.now);
             }
@@ -156,6 +161,9 @@ public final class Transaction implements AutoCloseable {
 
     /// Writes everything gathered, the meta row last.
     public void commit(Meta meta) {
+        if (!logical.isEmpty()) {
+            write(KeyJournal.key(meta.applied.index()), KeyJournal.encode(logical));
+        }
         write(Keys.meta(), meta.encode());
         index.cache().write(cached, () -> index.write(batch));
         rows.forEach((key, row) -> {

@@ -103,6 +103,7 @@ final class BodyFetch {
     /// A body gets all its places at once, so one that has the first is whole.
     private void commit(BodyRequest body, List<Rows.Place> places) {
         copy.overwrite(work -> {
+            work.rows.writeLocal(Keys.wanted(body.id()), null);
             long offset = 0;
             for (Rows.Place place : places) {
                 work.rows.writeLocal(Keys.place(body.id(), offset), place.encode());

@@ -8,19 +8,24 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 
-/// What [ReplicaCopy] and [CopySource] send each other. A connection serves one of two requests:
+/// What [ReplicaCopy] and [CopySource] send each other. A connection serves one of three requests:
 ///
 /// | Receiver | Source |
 /// |---|---|
 /// | [#ROWS] | its [Meta], and the bytes of its stored bodies |
 /// | batches of [Range], then an empty batch | for each: whether it differs, and if so its rows and an empty key |
+/// | [#CHANGES] | as for [#ROWS] |
+/// | a log index | whether it knows what has changed since; if so, batches of changes, then an empty batch |
+/// | a key, and the ranges from there on | as for [#ROWS] |
 /// | [#BODIES], the log index that the source must have applied | |
 /// | batches of [BodyRequest], then an empty batch | for each: segment records, an empty one, and a status |
 ///
-/// A batch begins with its size, and a byte string with its length.
+/// A batch begins with its size, and a byte string with its length. A change is a key, whether the row exists,
+/// and if so its value. A batch of changes ends with the log index up to which all have been sent.
 final class CopyProtocol {
     static final int ROWS = 1;
     static final int BODIES = 2;
+    static final int CHANGES = 3;
 
     /// The body was sent whole.
     static final int SENT = 0;

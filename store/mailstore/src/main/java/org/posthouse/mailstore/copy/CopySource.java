@@ -11,12 +11,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.locks.Lock;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreSource;
 import org.posthouse.mailstore.copy.CopyProtocol.BodyRequest;
 import org.posthouse.mailstore.copy.CopyProtocol.Range;
 import org.posthouse.mailstore.index.Hashes;
+import org.posthouse.mailstore.index.KeyJournal;
 import org.posthouse.mailstore.index.Keys;
 import org.posthouse.mailstore.index.RowCursor;
 import org.posthouse.mailstore.index.RowCursor.Row;
@@ -26,6 +29,9 @@ import org.posthouse.mailstore.segments.SegmentRecord;
 /// Sends another replica the rows and bodies that it lacks ([CopyProtocol]). It holds no lock while it waits for the
 /// network, and keeps no segment from being compacted.
 public final class CopySource {
+    /// A row that changes again and again is sent once for so many keys.
+    private static final int BATCH_KEYS = 4096;
+
     private final StorageGroup group;
     private final DataInputStream in;
     private final DataOutputStream out;
@@ -40,7 +46,7 @@ public final class CopySource {
     public void serve() throws IOException {
         int request = in.readUnsignedByte();
         switch (request) {
-            case CopyProtocol.ROWS -> serveRows();
+            case CopyProtocol.ROWS, CopyProtocol.CHANGES -> serveRows(request);
             case CopyProtocol.BODIES -> serveBodies();
             default -> throw new IOException("unknown request " + request);
         }
@@ -51,19 +57,63 @@ public final class CopySource {
         return CopyProtocol.readSize(in, CopyProtocol.BATCH);
     }
 
-    private void serveRows() throws IOException {
+    private void serveRows(int request) throws IOException {
         try (FrozenRows rows = new FrozenRows(group)) {
             CopyProtocol.writeBytes(out, rows.meta().encode());
             out.writeLong(rows.storedBytes());
-            RowCursor cursor = RowCursor.replicated(rows, CopyProtocol.EMPTY, RowCursor.end());
-            for (int size = nextBatch(); size > 0; size = nextBatch()) {
-                List<Range> batch = new ArrayList<>(); // read whole, or both sides could block in a write
-                while (batch.size() < size) {
-                    batch.add(Range.read(in));
+            out.flush();
+            if (request == CopyProtocol.ROWS) {
+                compareFrom(CopyProtocol.EMPTY, rows);
+            } else if (sendChanges(in.readLong(), rows)) {
+                compareFrom(CopyProtocol.readBytes(in), rows);
+            }
+        }
+    }
+
+    /// @return false if they are not known
+    private boolean sendChanges(long since, FrozenRows rows) throws IOException {
+        boolean known = since >= rows.read(KeyJournal::start).orElse(Long.MAX_VALUE)
+                && since <= rows.meta().applied.index();
+        out.writeBoolean(known);
+        if (known) {
+            RowCursor journal = RowCursor.table(rows, KeyJournal.key(since + 1));
+            Set<byte[]> keys = new TreeSet<>(Arrays::compareUnsigned);
+            while (journal.hasNext()) {
+                Row entry = journal.next();
+                KeyJournal.decode(entry.value(), keys::add);
+                if (keys.size() >= BATCH_KEYS || (!keys.isEmpty() && !journal.hasNext())) {
+                    sendRows(keys, rows);
+                    out.writeLong(KeyJournal.logIndexOf(entry.key()));
+                    keys.clear();
                 }
-                for (Range range : batch) {
-                    compare(range, cursor);
-                }
+            }
+            out.writeInt(0);
+        }
+        out.flush();
+        return known;
+    }
+
+    private void sendRows(Set<byte[]> keys, FrozenRows rows) throws IOException {
+        out.writeInt(keys.size());
+        for (byte[] key : keys) {
+            byte[] value = rows.read(view -> view.get(key));
+            CopyProtocol.writeBytes(out, key);
+            out.writeBoolean(value != null);
+            if (value != null) {
+                CopyProtocol.writeBytes(out, value);
+            }
+        }
+    }
+
+    private void compareFrom(byte[] start, FrozenRows rows) throws IOException {
+        RowCursor cursor = RowCursor.replicated(rows, start, RowCursor.end());
+        for (int size = nextBatch(); size > 0; size = nextBatch()) {
+            List<Range> batch = new ArrayList<>(); // read whole, or both sides could block in a write
+            while (batch.size() < size) {
+                batch.add(Range.read(in));
+            }
+            for (Range range : batch) {
+                compare(range, cursor);
             }
         }
     }

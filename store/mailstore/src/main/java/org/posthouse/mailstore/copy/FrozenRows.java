@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.locks.Lock;
+import java.util.function.Function;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.index.Index;
@@ -54,6 +55,15 @@ public final class FrozenRows implements AutoCloseable {
         Lock using = use();
         try {
             view.scan(prefix, from, visitor);
+        } finally {
+            using.unlock();
+        }
+    }
+
+    <T> T read(Function<Index.View, T> reader) {
+        Lock using = use();
+        try {
+            return reader.apply(view);
         } finally {
             using.unlock();
         }

@@ -12,44 +12,66 @@ import org.posthouse.mailstore.index.Keys;
 import org.posthouse.mailstore.index.RowCursor;
 import org.posthouse.mailstore.index.Rows;
 
-/// Lists the bodies that a replica's rows name, but that have no place in its segments.
+/// Lists the bodies that a replica's rows name, but that have no place in its segments. They are marked as
+/// [Keys#WANTED] until they arrive, so the others are not looked at.
 public final class MissingBodies implements AutoCloseable {
     private final StorageGroup group;
     private final FrozenRows rows;
-    private final RowCursor bodies;
-    private final RowCursor places;
+    private final RowCursor wanted;
     private final RowCursor uploads;
-    private long scannedBytes;
 
     /// @param firstId lower ones are not looked at, unless they are unfinished uploads
     MissingBodies(StorageGroup group, long firstId) {
         this.group = group;
         rows = new FrozenRows(group);
-        bodies = RowCursor.table(rows, Keys.body(firstId));
-        places = RowCursor.table(rows, Keys.places(firstId));
+        wanted = RowCursor.table(rows, Keys.wanted(firstId));
         uploads = RowCursor.table(rows, Keys.STAGED);
+    }
+
+    /// Looks at every body and marks those that are missing, for rows of which nothing is known.
+    static void markAll(StorageGroup group) {
+        unmarkSettled(group);
+        try (FrozenRows rows = new FrozenRows(group)) {
+            RowCursor bodies = RowCursor.table(rows, Keys.BODY);
+            RowCursor places = RowCursor.table(rows, Keys.PLACE);
+            while (bodies.hasNext()) {
+                RowCursor.Row row = bodies.next();
+                long id = Keys.bodyOf(row.key());
+                byte[] first = Keys.place(id, 0);
+                while (places.before(first)) {
+                    places.next();
+                }
+                if (!Arrays.equals(places.key(), first)) {
+                    group.overwrite(work -> work.rows.writeLocal(Keys.wanted(id), row.value()));
+                }
+            }
+        }
+    }
+
+    /// Removes the marks that an earlier copy left on bodies that have since been repaired or deleted.
+    static void unmarkSettled(StorageGroup group) {
+        try (FrozenRows rows = new FrozenRows(group)) {
+            RowCursor marks = RowCursor.table(rows, Keys.WANTED);
+            while (marks.hasNext()) {
+                byte[] key = marks.next().key();
+                if (StoreSource.of(group).read(index -> isSettled(index, Keys.bodyOf(key)))) {
+                    group.overwrite(work -> work.rows.writeLocal(key, null));
+                }
+            }
+        }
     }
 
     /// The next few; none at the end.
     List<BodyRequest> nextBatch() {
         List<BodyRequest> batch = new ArrayList<>();
-        while (batch.size() < CopyProtocol.BATCH && bodies.hasNext()) {
-            RowCursor.Row row = bodies.next();
-            long id = Keys.bodyOf(row.key());
+        while (batch.size() < CopyProtocol.BATCH && wanted.hasNext()) {
+            RowCursor.Row row = wanted.next();
             Rows.BodyRow body = Rows.BodyRow.decode(row.value());
-            scannedBytes += body.length();
-            byte[] first = Keys.place(id, 0);
-            while (places.before(first)) {
-                places.next();
-            }
-            if (!Arrays.equals(places.key(), first)) {
-                batch.add(new BodyRequest(id, body.length(), body.crc32c(), false));
-            }
+            batch.add(new BodyRequest(Keys.bodyOf(row.key()), body.length(), body.crc32c(), false));
         }
         while (batch.size() < CopyProtocol.BATCH && uploads.hasNext()) {
             Rows.StagedRow upload = Rows.StagedRow.decode(uploads.next().value());
             long id = upload.bodyId();
-            scannedBytes += upload.length();
             if (StoreSource.of(group).read(index -> index.get(Keys.body(id)) == null && !hasPlace(index, id))) {
                 batch.add(new BodyRequest(id, upload.length(), upload.crc32c(), true));
             }
@@ -57,9 +79,8 @@ public final class MissingBodies implements AutoCloseable {
         return batch;
     }
 
-    /// The length of all bodies looked at so far, missing or not.
-    long scannedBytes() {
-        return scannedBytes;
+    private static boolean isSettled(Index index, long bodyId) {
+        return index.get(Keys.body(bodyId)) == null || hasPlace(index, bodyId);
     }
 
     private static boolean hasPlace(Index index, long bodyId) {
@@ -75,7 +96,7 @@ public final class MissingBodies implements AutoCloseable {
             Index index = group.index();
             index.scan(table, table, (key, _) -> {
                 long id = Keys.bodyOf(key);
-                if (index.get(Keys.body(id)) == null || hasPlace(index, id)) {
+                if (isSettled(index, id)) {
                     settled.add(key);
                 } else {
                     group.settings().corrupt().accept(id, "no replica could send it when this one was filled");

@@ -17,6 +17,7 @@ import org.posthouse.mailstore.StoreSource;
 import org.posthouse.mailstore.copy.CopyProtocol.BodyRequest;
 import org.posthouse.mailstore.index.Keys;
 import org.posthouse.mailstore.index.Meta;
+import org.posthouse.mailstore.segments.SegmentRecord;
 import org.posthouse.replication.Position;
 import org.posthouse.replication.snapshot.SnapshotBuilder;
 import org.posthouse.replication.snapshot.StateTransfer;
@@ -25,10 +26,16 @@ import org.posthouse.replication.snapshot.StateTransfer;
 /// that differ ([RowSync]), then the missing bodies ([BodyFetch]). All of it goes into a [WorkingCopy], which becomes a
 /// snapshot at the end. An interrupted copy is resumed by running it again, against any leader.
 public final class ReplicaCopy {
+    /// From this feature level on, every node can send the rows that have changed since a log entry.
+    public static final int LEVEL = 28;
+
     /// Another replica.
     public interface Peer {
         /// For the log.
         String name();
+
+        /// A feature level that it is known to support.
+        int featureLevel();
 
         /// Connects to its [CopySource].
         Connection connect() throws IOException;
@@ -80,23 +87,45 @@ public final class ReplicaCopy {
         }
     }
 
-    private record Source(Meta meta, long storedBytes) {}
+    private record Source(Meta meta, long storedBytes) {
+        long bytesBeyond(StorageGroup copy) {
+            try (FrozenRows ours = new FrozenRows(copy)) {
+                return Math.max(0, storedBytes - ours.storedBytes());
+            }
+        }
+    }
 
     private Source syncRows(StorageGroup copy, Optional<SetAside> setAside) throws IOException {
+        Optional<CopyBookmark> bookmark = CopyBookmark.read(copy);
+        if (bookmark.isPresent() && leader.featureLevel() >= LEVEL) {
+            try (Connection connection = leader.connect()) {
+                DataInputStream in = CopyProtocol.buffered(connection.input());
+                DataOutputStream out = CopyProtocol.buffered(connection.output());
+                Source source = request(CopyProtocol.CHANGES, copy, in, out);
+                if (new RowSync(copy, transfer, setAside, source.meta()).resume(bookmark.get(), in, out)) {
+                    return source;
+                }
+            }
+        }
+        StorageGroup.LOG.info("{}: comparing all rows with {}", replica.folder().getFileName(), leader.name());
+        MissingBodies.markAll(copy);
         try (Connection connection = leader.connect()) {
             DataInputStream in = CopyProtocol.buffered(connection.input());
             DataOutputStream out = CopyProtocol.buffered(connection.output());
-            out.writeByte(CopyProtocol.ROWS);
-            out.flush();
-            Source source = new Source(Meta.decode(CopyProtocol.readBytes(in)), in.readLong());
-            transfer.reaches(source.meta().applied);
-
-            try (FrozenRows ours = new FrozenRows(copy)) {
-                transfer.estimate(Math.max(0, source.storedBytes() - ours.storedBytes()));
-            }
-            new RowSync(copy, transfer, setAside).run(in, out);
+            Source source = request(CopyProtocol.ROWS, copy, in, out);
+            new RowSync(copy, transfer, setAside, source.meta()).compareAll(in, out);
             return source;
         }
+    }
+
+    private Source request(int request, StorageGroup copy, DataInputStream in, DataOutputStream out)
+            throws IOException {
+        out.writeByte(request);
+        out.flush();
+        Source source = new Source(Meta.decode(CopyProtocol.readBytes(in)), in.readLong());
+        transfer.reaches(source.meta().applied);
+        transfer.estimate(source.bytesBeyond(copy));
+        return source;
     }
 
     private void fetchBodies(StorageGroup copy, Source source) throws IOException {
@@ -130,7 +159,8 @@ public final class ReplicaCopy {
         }
     }
 
-    /// Waits for the disk space that the missing bodies need, if they compress like the leader's others.
+    /// Waits for the disk space that the missing bodies need: what the leader stores beyond this copy. The two
+    /// may have compressed their other bodies differently, so it is at most the bodies' uncompressed size.
     ///
     /// @return the lowest id among them
     private long announce(StorageGroup copy, Source source) throws IOException {
@@ -143,8 +173,8 @@ public final class ReplicaCopy {
                 count += batch.size();
                 bytes += batch.stream().mapToLong(BodyRequest::length).sum();
             }
-            bytes = (long) ((double) bytes * source.storedBytes() / Math.max(1, missing.scannedBytes()));
         }
+        bytes = Math.min(source.bytesBeyond(copy), bytes + count * SegmentRecord.HEADER_BYTES);
         StorageGroup.LOG.info(
                 "{}: copying {} bodies, about {} MB, from {}",
                 replica.folder().getFileName(),

@@ -8,16 +8,20 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.posthouse.mailstore.StorageGroup;
+import org.posthouse.mailstore.StoreSource;
 import org.posthouse.mailstore.copy.CopyProtocol.Range;
 import org.posthouse.mailstore.index.Hashes;
+import org.posthouse.mailstore.index.KeyJournal;
 import org.posthouse.mailstore.index.Keys;
+import org.posthouse.mailstore.index.Meta;
 import org.posthouse.mailstore.index.RowCursor;
 import org.posthouse.mailstore.index.RowCursor.Row;
 import org.posthouse.mailstore.index.Rows;
 import org.posthouse.replication.snapshot.StateTransfer;
 
-/// Makes a working copy's replicated rows equal to a source's. It sends a hash for each range of rows, and receives
-/// only the ranges that differ. A body loses its bytes together with its row, so it can be interrupted anywhere.
+/// Makes a working copy's replicated rows equal to a source's. It receives the rows that have changed since its
+/// [CopyBookmark]. For rows of which nothing is known it sends a hash of each range, and receives the ranges that
+/// differ. A body loses its bytes, or is marked as wanted, together with its row, so it can be interrupted anywhere.
 final class RowSync {
     private static final int RANGE_ROWS = 128;
     private static final int RANGE_BYTES = 16 << 10;
@@ -26,6 +30,14 @@ final class RowSync {
     /// @param before null if the row is new
     /// @param after null if it is deleted
     private record Change(byte[] key, byte[] before, byte[] after) {
+        long hash(byte[] value) {
+            return value == null ? 0 : Hashes.row(key, value);
+        }
+
+        boolean addsBody() {
+            return key[0] == Keys.BODY && before == null;
+        }
+
         boolean dropsBody() {
             if (key[0] != Keys.BODY || before == null) {
                 return false;
@@ -39,20 +51,84 @@ final class RowSync {
     private final StorageGroup copy;
     private final StateTransfer transfer;
     private final Optional<SetAside> setAside;
+    private final Meta source;
     private final List<Change> changes = new ArrayList<>();
     private int changedBytes;
 
-    RowSync(StorageGroup copy, StateTransfer transfer, Optional<SetAside> setAside) {
+    // the bookmark, once the changes are committed
+    private long logIndex;
+    private byte[] nextKey;
+    private long digest;
+
+    /// @param source the state that the other end of the streams sends
+    RowSync(StorageGroup copy, StateTransfer transfer, Optional<SetAside> setAside, Meta source) {
         this.copy = copy;
         this.transfer = transfer;
         this.setAside = setAside;
+        this.source = source;
     }
 
-    void run(DataInputStream in, DataOutputStream out) throws IOException {
+    /// Goes on from a bookmark, after [CopyProtocol#CHANGES].
+    ///
+    /// @return false if the source does not know the changes, or they do not lead to its digest
+    boolean resume(CopyBookmark bookmark, DataInputStream in, DataOutputStream out) throws IOException {
+        logIndex = bookmark.logIndex();
+        nextKey = bookmark.nextKey();
+        digest = bookmark.digest();
+        out.writeLong(logIndex);
+        out.flush();
+        if (!in.readBoolean()) {
+            return false;
+        }
         dropUploads();
+        for (int size = in.readInt(); size > 0; size = in.readInt()) {
+            receiveChanges(size, in);
+        }
+        logIndex = source.applied.index();
+        CopyProtocol.writeBytes(out, nextKey);
+        compareRest(in, out);
+        return digest == source.digest;
+    }
+
+    /// Assumes nothing about the rows, after [CopyProtocol#ROWS].
+    void compareAll(DataInputStream in, DataOutputStream out) throws IOException {
+        logIndex = source.applied.index();
+        nextKey = CopyProtocol.EMPTY;
+        digest = CopyBookmark.read(copy).map(CopyBookmark::digest).orElse(copy.meta().digest);
+        dropUploads();
+        copy.overwrite(work -> KeyJournal.clear(work.index));
+        journal(logIndex, List.of());
+        commit();
+        compareRest(in, out);
+        digest = source.digest;
+        commit();
+    }
+
+    private void receiveChanges(int size, DataInputStream in) throws IOException {
+        List<byte[]> keys = new ArrayList<>();
+        while (keys.size() < size) {
+            byte[] key = CopyProtocol.readBytes(in);
+            byte[] after = in.readBoolean() ? CopyProtocol.readBytes(in) : null;
+            transfer.received(key.length + (after == null ? 0 : after.length));
+            byte[] before = StoreSource.of(copy).read(index -> index.get(key));
+            if (!Arrays.equals(before, after)) {
+                change(new Change(key, before, after));
+            }
+            keys.add(key);
+        }
+        logIndex = in.readLong();
+        journal(logIndex, keys);
+        commit(); // the next batch may name the same rows
+    }
+
+    /// This replica may be the source of the next copy.
+    private void journal(long upTo, List<byte[]> keys) {
+        copy.overwrite(work -> work.rows.writeLocal(KeyJournal.key(upTo), KeyJournal.encode(keys)));
+    }
+
+    private void compareRest(DataInputStream in, DataOutputStream out) throws IOException {
         try (FrozenRows ours = new FrozenRows(copy)) {
-            byte[] start = CopyProtocol.EMPTY;
-            RowCursor cursor = RowCursor.replicated(ours, start, RowCursor.end());
+            RowCursor cursor = RowCursor.replicated(ours, nextKey, RowCursor.end());
             List<Range> batch = hashBatch(cursor);
             while (!batch.isEmpty()) {
                 transfer.checkCancelled();
@@ -64,27 +140,26 @@ final class RowSync {
                 List<Range> next = cursor.hasNext() ? hashBatch(cursor) : List.of(); // while the source compares
                 for (Range range : batch) {
                     if (in.readBoolean()) {
-                        merge(RowCursor.replicated(ours, start, range.end()), in);
+                        merge(RowCursor.replicated(ours, nextKey, range.end()), in);
                     }
-                    start = range.end();
+                    nextKey = range.end();
                 }
+                commit();
                 batch = next;
             }
         }
         out.writeInt(0);
         out.flush();
-        commit();
     }
 
     /// Unfinished uploads are few and may have grown, so they are always fetched again.
     private void dropUploads() {
         byte[] staged = {Keys.STAGED};
-        copy.overwrite(work -> work.index.scan(staged, staged, (key, value) -> {
+        copy.overwrite(work -> work.index.scan(staged, staged, (_, value) -> {
             long bodyId = Rows.StagedRow.decode(value).bodyId();
             if (work.index.get(Keys.body(bodyId)) == null) {
                 work.dropPlaces(bodyId);
             }
-            work.rows.writeLocal(key, null);
             return true;
         }));
     }
@@ -109,6 +184,7 @@ final class RowSync {
             byte[] value = CopyProtocol.readBytes(theirs);
             transfer.received(key.length + value.length);
             deleteBefore(key, ours);
+            nextKey = key;
             byte[] before = Arrays.equals(ours.key(), key) ? ours.next().value() : null;
             if (!Arrays.equals(before, value)) {
                 change(new Change(key, before, value));
@@ -132,6 +208,7 @@ final class RowSync {
             }
         }
         changes.add(change);
+        digest += change.hash(change.after()) - change.hash(change.before());
         changedBytes += change.key().length + (change.after() == null ? change.before() : change.after()).length;
         if (changedBytes >= COMMIT_BYTES) {
             commit();
@@ -148,8 +225,12 @@ final class RowSync {
                     work.dropPlaces(Keys.bodyOf(change.key()));
                     work.rows.writeLocal(Keys.summary(Keys.bodyOf(change.key())), null);
                 }
-                work.rows.writeLocal(change.key(), change.after()); // the digest is taken from the source
+                if (change.addsBody() || change.dropsBody()) {
+                    work.rows.writeLocal(Keys.wanted(Keys.bodyOf(change.key())), change.after());
+                }
+                work.rows.writeLocal(change.key(), change.after());
             }
+            new CopyBookmark(logIndex, nextKey, digest).write(work.rows);
         });
         changes.clear();
         changedBytes = 0;

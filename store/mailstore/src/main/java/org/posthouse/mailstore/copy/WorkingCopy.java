@@ -11,9 +11,11 @@ import org.posthouse.mailstore.Gate;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.index.Index;
+import org.posthouse.mailstore.index.Meta;
 import org.posthouse.mailstore.index.RowCursor;
 import org.posthouse.mailstore.index.StoreMemory;
 import org.posthouse.replication.Durable;
+import org.posthouse.replication.Position;
 import org.posthouse.wire.AtomicFiles;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
@@ -77,8 +79,21 @@ public final class WorkingCopy {
             Durable.deleteTree(folder.resolve(SCRATCH));
             replica.linkInto(Files.createDirectory(folder.resolve(SCRATCH)));
             rename(SCRATCH, COPY);
+            return bookmark(open(COPY));
         }
         return open(COPY);
+    }
+
+    /// A replica's own rows are right as of its last entry.
+    private static StorageGroup bookmark(StorageGroup copy) {
+        Meta meta = copy.meta();
+        if (!meta.applied.equals(Position.START)) {
+            MissingBodies.unmarkSettled(copy);
+            copy.overwrite(
+                    work -> new CopyBookmark(meta.applied.index(), RowCursor.end(), meta.digest).write(work.rows));
+            copy.prepareCheckpoint(); // flushes
+        }
+        return copy;
     }
 
     private StorageGroup open(String name) throws IOException {

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.replication.health.DiskCheck;
@@ -27,10 +28,12 @@ import org.rocksdb.FlushJobInfo;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.Options;
+import org.rocksdb.Range;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.rocksdb.SizeApproximationFlag;
 import org.rocksdb.Slice;
 import org.rocksdb.Snapshot;
 import org.rocksdb.Status;
@@ -71,6 +74,7 @@ public final class Index implements AutoCloseable {
     private final WriteOptions atOnce = new WriteOptions().setDisableWAL(true).setNoSlowdown(true);
     private final WriteOptions patiently = new WriteOptions().setDisableWAL(true);
     private final RocksDB db;
+    private final LongAdder rowsRead;
     private final RowCache cache = new RowCache(this::get);
     private final Set<View> scanViews = ConcurrentHashMap.newKeySet();
     private final AtomicLong unflushedBatches = new AtomicLong();
@@ -103,6 +107,7 @@ public final class Index implements AutoCloseable {
         this.folder = folder;
         this.beforeFlush = beforeFlush;
         this.flushBytes = flushBytes;
+        this.rowsRead = memory.rowsRead();
         Files.createDirectories(folder);
         listener = new AbstractEventListener(AbstractEventListener.EnabledEventCallback.ON_FLUSH_BEGIN) {
             @Override
@@ -163,6 +168,7 @@ public final class Index implements AutoCloseable {
 
     public byte[] get(byte[] key) {
         try {
+            rowsRead.increment();
             return db.get(key);
         } catch (RocksDBException e) {
             throw damaged(e);
@@ -182,6 +188,7 @@ public final class Index implements AutoCloseable {
 
     /// Several rows, in the order of their keys; null where there is none.
     public byte[][] get(byte[][] keys) {
+        rowsRead.add(keys.length);
         try {
             return keys.length == 0
                     ? keys
@@ -193,6 +200,7 @@ public final class Index implements AutoCloseable {
 
     /// The same for keys of one length, in ascending order, passing over what lies between them.
     private byte[][] walk(byte[][] keys) {
+        rowsRead.add(keys.length);
         byte[][] values = new byte[keys.length][];
         try (RocksIterator rows = db.newIterator()) {
             byte[] key = new byte[keys[0].length];
@@ -233,6 +241,24 @@ public final class Index implements AutoCloseable {
         }
     }
 
+    /// Only for local rows that no cache holds.
+    void deleteRange(byte[] from, byte[] end) {
+        try (WriteBatch batch = new WriteBatch()) {
+            batch.deleteRange(from, end);
+            write(batch);
+        } catch (RocksDBException e) {
+            throw failed(e);
+        }
+    }
+
+    /// An estimate for the flushed rows of a range, for which none of them is read.
+    long bytesOnDisk(byte[] from, byte[] end) {
+        try (Slice first = new Slice(from);
+                Slice limit = new Slice(end)) {
+            return db.getApproximateSizes(List.of(new Range(first, limit)), SizeApproximationFlag.INCLUDE_FILES)[0];
+        }
+    }
+
     /// @return false if it has to wait until others are flushed
     private boolean written(WriteBatch batch) throws RocksDBException {
         try {
@@ -267,6 +293,7 @@ public final class Index implements AutoCloseable {
         try (Slice bound = new Slice(end);
                 RocksIterator rows = db.newIterator(reading.setIterateUpperBound(bound))) {
             for (rows.seek(from); rows.isValid(); rows.next()) {
+                rowsRead.increment();
                 byte[] key = rows.key();
                 if (!Keys.startsWith(key, prefix) || !visitor.row(key, rows.value())) {
                     return;
@@ -295,11 +322,12 @@ public final class Index implements AutoCloseable {
 
     private View view(boolean cached) {
         Snapshot snapshot = db.getSnapshot();
-        ReadOptions reading = new ReadOptions().setSnapshot(snapshot).setFillCache(cached);
+        ReadOptions reading = new ReadOptions().setSnapshot(snapshot);
         return new View() {
             @Override
             public byte[] get(byte[] key) {
                 try {
+                    rowsRead.increment();
                     return db.get(reading, key);
                 } catch (RocksDBException e) {
                     throw damaged(e);
@@ -309,7 +337,7 @@ public final class Index implements AutoCloseable {
             @Override
             public void scan(byte[] prefix, byte[] from, byte[] end, Visitor visitor) {
                 try (ReadOptions own = new ReadOptions(reading)) {
-                    Index.this.scan(own, prefix, from, end, visitor);
+                    Index.this.scan(own.setFillCache(cached), prefix, from, end, visitor);
                 }
             }
 
@@ -337,7 +365,7 @@ public final class Index implements AutoCloseable {
         }
     }
 
-    /// A view for long scans. It bypasses the cache, and is closed with the index at the latest.
+    /// A view for long scans, which bypass the cache. It is closed with the index at the latest.
     public View scanView() {
         View view = view(false);
         scanViews.add(view);

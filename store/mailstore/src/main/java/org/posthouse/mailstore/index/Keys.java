@@ -45,7 +45,10 @@ import java.util.UUID;
 /// | `j` | user, 0, key | a row of the user's JMAP index ([AccountRows]), local |
 /// | `k` | user | that index' header, local |
 /// | `p`, `q` | as `j` and `k` | the index of the user's contacts, local |
+/// | `u` | | how far the last copy has come ([CopyBookmark]), local |
+/// | `v` | body | its [Rows.BodyRow]: a copy has yet to fetch it ([MissingBodies]), local |
 /// | `w` | body | nothing: a copy could not get it ([MissingBodies]), local |
+/// | `z` | log index | the keys that the entry changed ([KeyJournal]), local |
 public final class Keys {
     public static final byte MAILBOX_NUMBER = '1';
     public static final byte BODY_NUMBER = '2';
@@ -77,13 +80,20 @@ public final class Keys {
     public static final byte MARKS = 'X';
     public static final byte SUBSCRIPTION = 'Y';
     public static final byte STAGED = 'Z';
+    public static final byte BOOKMARK = 'u';
+    public static final byte WANTED = 'v';
     public static final byte MISSING = 'w';
+    public static final byte JOURNAL = 'z';
 
     private Keys() {}
 
     /// Whether a table is each replica's own. New local tables take a lower-case letter.
     public static boolean isLocal(byte table) {
         return table == META || table == SEGMENT || table == SUMMARY || table == PLACE || table >= 'a';
+    }
+
+    public static byte[] wanted(long body) {
+        return longKey(WANTED, body);
     }
 
     public static byte[] missing(long body) {

@@ -1,5 +1,6 @@
 package org.posthouse.mailstore.index;
 
+import java.util.concurrent.atomic.LongAdder;
 import org.posthouse.mailstore.segments.BodyCodec;
 import org.rocksdb.Env;
 import org.rocksdb.LRUCache;
@@ -19,6 +20,7 @@ public final class StoreMemory implements AutoCloseable {
 
     private final LRUCache cache;
     private final WriteBufferManager writeBuffers;
+    private final LongAdder rowsRead = new LongAdder();
 
     /// A sixteenth of the heap's limit, besides the heap, and 24 MB at least. Memtables take two thirds at most.
     public StoreMemory() {
@@ -36,6 +38,11 @@ public final class StoreMemory implements AutoCloseable {
         writeBuffers = new WriteBufferManager(memtableBytes, cache);
         Env.getDefault().setBackgroundThreads(BACKGROUND_THREADS, Priority.LOW);
         Env.getDefault().setBackgroundThreads(BACKGROUND_THREADS, Priority.HIGH);
+    }
+
+    /// Counts the rows that its indexes look up or scan.
+    public LongAdder rowsRead() {
+        return rowsRead;
     }
 
     LRUCache cache() {

@@ -121,7 +121,7 @@ class FormerLayoutTest {
                     meta[0] = FormerLayout.FORMAT;
                     batch.put(key, meta);
                 }
-                case Keys.FLAGS -> {}
+                case Keys.FLAGS, Keys.JOURNAL -> {}
                 case Keys.MAILBOX -> batch.put(key, mailbox(MailboxRow.decode(value)));
                 case Keys.GONE -> {
                     Rows.GoneMessage gone = Rows.GoneMessage.decode(value);
