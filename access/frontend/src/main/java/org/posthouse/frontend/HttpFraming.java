@@ -2,9 +2,9 @@ package org.posthouse.frontend;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.hc.core5.http.ContentLengthStrategy;
@@ -30,6 +30,9 @@ final class HttpFraming {
             "Connection", "Keep-Alive", "Proxy-Connection", "TE", "Trailer", "Transfer-Encoding", "Upgrade", "Expect");
 
     static final int BUFFER_BYTES = 8192;
+
+    /// For a body that fills the first buffer. With its framing, a part fits two TLS records.
+    private static final int BULK_BYTES = 32_000;
 
     private HttpFraming() {}
 
@@ -78,6 +81,9 @@ final class HttpFraming {
         byte[] part = new byte[BUFFER_BYTES];
         for (int count = body.read(part); count > 0; count = body.read(part)) {
             to.send(chunked ? chunk(part, count) : Arrays.copyOf(part, count));
+            if (count == BUFFER_BYTES && part.length == BUFFER_BYTES) {
+                part = new byte[BULK_BYTES];
+            }
         }
         if (chunked) {
             to.send(chunk(part, 0));
@@ -85,10 +91,12 @@ final class HttpFraming {
     }
 
     static byte[] chunk(byte[] part, int count) {
-        ByteArrayOutputStream chunk = new ByteArrayOutputStream(count + 8);
-        chunk.writeBytes((Integer.toHexString(count) + "\r\n").getBytes(ISO_8859_1));
-        chunk.write(part, 0, count);
-        chunk.writeBytes("\r\n".getBytes(ISO_8859_1));
-        return chunk.toByteArray();
+        byte[] size = (Integer.toHexString(count) + "\r\n").getBytes(ISO_8859_1);
+        return ByteBuffer.allocate(size.length + count + 2)
+                .put(size)
+                .put(part, 0, count)
+                .put((byte) '\r')
+                .put((byte) '\n')
+                .array();
     }
 }

@@ -556,8 +556,6 @@ final class ConnectedStream implements LinkStream {
     }
 
     private final class Output extends OutputStream {
-        private final Turnstile.Meter meter = new Turnstile.Meter();
-
         @Override
         public void write(int octet) throws IOException {
             ConnectedStream.this.write(new byte[] {(byte) octet}, 0, 1);
@@ -566,7 +564,6 @@ final class ConnectedStream implements LinkStream {
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
             ConnectedStream.this.write(bytes, offset, length);
-            meter.moved(length);
         }
 
         @Override

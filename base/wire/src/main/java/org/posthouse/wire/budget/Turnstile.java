@@ -64,7 +64,7 @@ public final class Turnstile {
 
     /// Counts the bytes that go one way on a connection, and has a bulk transfer pass the turnstile now and then.
     public static final class Meter {
-        private static final int PIECE_BYTES = 64 << 10;
+        private static final int PIECE_BYTES = 128 << 10;
         private static final int SHORT_BYTES_MAX = 1 << 10;
         private long bytes;
 
