@@ -45,7 +45,7 @@ final class LongLine implements AutoCloseable {
     /// Sends it.
     ///
     /// @param skip how many bytes to leave out at the beginning
-    void send(long skip, Stretch.Taker taker) throws IOException {
+    void send(long skip, MailStore.Body.Taker taker) throws IOException {
         long left = skip;
         for (Object part : parts) {
             long partLength = part instanceof Stretch stretch ? stretch.length() : ((byte[]) part).length;

@@ -61,6 +61,7 @@ public class FloorsTest {
     private static final Map<String, String> OWN_CLOCK_OR_THREADS = Map.ofEntries(
             Map.entry("StoreRuntime", "hands the real ones to a store that is given no others"),
             Map.entry("WriteBehind", "forces real files to disk"),
+            Map.entry("PiecesAhead", "decompresses on the real processors"),
             Map.entry("Processors", "measures the real load"),
             Map.entry("TableDates", "completes two-digit years in a file on the operator's machine"),
             Map.entry("S3Storage", "signs and retries requests to a real server"),

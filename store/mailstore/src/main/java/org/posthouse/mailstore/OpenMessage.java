@@ -170,8 +170,9 @@ public final class OpenMessage implements AutoCloseable {
 
     private void readHeader() throws IOException {
         int length = (int) Math.min(body().length(), Headers.BLOCK_BYTES_MAX);
-        byte[] bytes = {};
-        int end = length == 0 ? 0 : -1;
+        byte[] bytes = body().head();
+        charge(HEADER_COST * bytes.length, HEADER_COST * bytes.length);
+        int end = Headers.blockEnd(bytes, bytes.length, bytes.length == body().length());
         while (bytes.length < length && end < 0) {
             int at = bytes.length;
             int longer = Math.min(length, Math.max(FIRST_READ_BYTES, at * 4));

@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.LongFunction;
 import java.util.function.LongUnaryOperator;
-import org.posthouse.imap.Responses;
 import org.posthouse.mail.TransferDecoder;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.MailStore.Body.Taker;
 import org.posthouse.mailstore.OpenMessage;
 
 /// Bytes of a body that go out as a literal without being in memory whole. Whoever has the same body can send the same
@@ -45,11 +45,6 @@ public sealed interface Stretch {
     /// What another node needs to know to send the same.
     void describe(DataOutputStream out, LongUnaryOperator numbers) throws IOException;
 
-    /// Takes bytes; the array is used again.
-    interface Taker {
-        void take(byte[] bytes, int from, int count) throws IOException;
-    }
-
     /// As they lie in the body.
     ///
     /// @param bodies opens the body, for as long as its message is open
@@ -58,16 +53,7 @@ public sealed interface Stretch {
 
         @Override
         public void send(long skip, Taker taker) throws IOException {
-            MailStore.Body body = bodies.apply(bodyId);
-            byte[] chunk = new byte[Math.clamp(length - skip, 1, Responses.FLUSH_BYTES)];
-            for (long at = from + skip; at < from + length; ) {
-                int taken = body.read(at, chunk, 0, (int) Math.min(chunk.length, from + length - at));
-                if (taken <= 0) {
-                    throw new IOException("body " + bodyId + " ends " + (from + length - at) + " bytes early");
-                }
-                taker.take(chunk, 0, taken);
-                at += taken;
-            }
+            bodies.apply(bodyId).send(from + skip, length - skip, taker);
         }
 
         @Override

@@ -1,11 +1,13 @@
 package org.posthouse.mailstore.segments;
 
+import com.github.luben.zstd.EndDirective;
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdCompressCtx;
 import com.github.luben.zstd.ZstdDecompressCtx;
 import com.github.luben.zstd.ZstdException;
 import com.github.luben.zstd.util.Native;
 import java.io.File;
+import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -13,8 +15,8 @@ import org.posthouse.mailstore.StorageGroup;
 
 /// Compresses pieces of bodies with zstd. Contexts are costly to create, so all threads share a pool of them.
 public final class BodyCodec {
-    /// Up to this size, level 1 is 1.5 times as fast as level 3 and needs 2% more space; above, up to 10% more.
-    private static final int SMALL_BYTES_MAX = 16 << 10;
+    /// Level 3 saves 1.4% of mixed mail, but takes 1.5 times as long for text, and a fifth longer to read it.
+    private static final int LEVEL = 1;
 
     private static final int POOLED_MAX = 2 * Runtime.getRuntime().availableProcessors() + 2;
     private static final Queue<ZstdCompressCtx> COMPRESSORS = new ArrayBlockingQueue<>(POOLED_MAX);
@@ -35,19 +37,41 @@ public final class BodyCodec {
         }
         Native.load();
         // The first use links the library's functions, for seconds on a busy machine. No log entry is to wait for that.
-        int _ = compress(new byte[1], new byte[bound(1)]);
+        int _ = compress(new byte[1], 0, new byte[bound(1)]);
+        byte[] piece = new byte[2 * HeaderBlock.RAW_BYTES_MAX];
+        int _ = compress(piece, piece.length - 1, new byte[bound(piece.length)]);
     }
 
     /// The size of the buffer that [#compress] needs.
     static int bound(int length) {
-        return Math.toIntExact(Zstd.compressBound(length));
+        return Math.toIntExact(Zstd.compressBound(length)) + HeaderBlock.RAW_EXTRA_BYTES;
     }
 
+    /// A message's header becomes a [HeaderBlock].
+    ///
     /// @return the length of the frame, which may exceed that of the piece
     static int compress(byte[] piece, byte[] into) {
+        return compress(piece, HeaderBlock.lengthIn(piece), into);
+    }
+
+    private static int compress(byte[] piece, int firstBlock, byte[] into) {
         ZstdCompressCtx context = Objects.requireNonNullElseGet(COMPRESSORS.poll(), ZstdCompressCtx::new);
         try {
-            return context.setLevel(piece.length <= SMALL_BYTES_MAX ? 1 : 3).compress(into, piece);
+            context.reset();
+            context.setLevel(LEVEL).setContentSize(true);
+            if (firstBlock == 0) {
+                return context.compress(into, piece);
+            }
+            if (firstBlock <= HeaderBlock.RAW_BYTES_MAX) {
+                return HeaderBlock.writeRaw(context, piece, firstBlock, into);
+            }
+            ByteBuffer in = ByteBuffer.wrap(piece);
+            ByteBuffer out = ByteBuffer.wrap(into);
+            context.setPledgedSrcSize(piece.length); // Every release expects the length in the frame.
+            boolean fits = context.compressByteBufferStream(out, in.limit(firstBlock), EndDirective.FLUSH)
+                    && context.compressByteBufferStream(out, in.limit(piece.length), EndDirective.END);
+            // zstd promises its bound only for a single pass.
+            return fits ? out.position() : compress(piece, 0, into);
         } finally {
             if (!COMPRESSORS.offer(context)) {
                 context.close();
@@ -65,12 +89,17 @@ public final class BodyCodec {
 
     /// The same into a given array.
     static boolean decompress(byte[] stored, int at, int length, byte[] piece) {
+        return decompressAtMost(stored, at, length, piece) == length;
+    }
+
+    /// @return how many bytes the frame has; -1 if it is invalid or has more than `length`
+    static int decompressAtMost(byte[] stored, int at, int length, byte[] piece) {
         ZstdDecompressCtx context = Objects.requireNonNullElseGet(DECOMPRESSORS.poll(), ZstdDecompressCtx::new);
         try {
-            return context.decompressByteArray(piece, at, length, stored, at, stored.length - at) == length;
+            return context.decompressByteArray(piece, at, length, stored, at, stored.length - at);
         } catch (ZstdException e) {
             StorageGroup.LOG.debug("invalid zstd frame", e);
-            return false;
+            return -1;
         } finally {
             if (!DECOMPRESSORS.offer(context)) {
                 context.close();

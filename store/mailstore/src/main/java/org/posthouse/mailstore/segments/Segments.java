@@ -400,16 +400,6 @@ public final class Segments implements Closeable {
         }
     }
 
-    /// Reads a piece from a pinned segment, verifies and decompresses it.
-    ///
-    /// @return the piece, starting at [SegmentRecord#HEADER_BYTES]; null if it is damaged
-    byte[] read(Rows.Place place, long bodyId, long offset) throws IOException {
-        byte[] record = readPinned(place, bodyId, offset);
-        return record != null && place.compressed()
-                ? BodyCodec.decompress(record, SegmentRecord.HEADER_BYTES, place.length())
-                : record;
-    }
-
     /// Reads and verifies a whole record as it is stored. The segment need not be pinned.
     ///
     /// @return null if a checksum is wrong, the file ends early or the disk cannot read it

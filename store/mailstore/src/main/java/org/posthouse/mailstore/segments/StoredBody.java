@@ -32,6 +32,8 @@ public final class StoredBody implements MailStore.Body {
     private final long length;
     private int current = -1;
     private byte[] bytes = {}; // behind the header of a record
+    private boolean compressed; // whether those still are
+    private byte[] head = {};
     private boolean closed;
 
     private record Piece(long offset, Rows.Place place) {}
@@ -117,7 +119,7 @@ public final class StoredBody implements MailStore.Body {
                 }
                 StoredBody body = new StoredBody(group, segments, bodyId, pieces, length);
                 if (load && pieces.size() == 1) {
-                    body.load(0);
+                    body.load(0, body.record(0));
                 }
                 opened = true;
                 return body;
@@ -164,10 +166,24 @@ public final class StoredBody implements MailStore.Body {
         return first.length() == Rows.BodyRow.decode(bodyRow).length() ? new Piece(0, first) : null;
     }
 
-    private void load(int piece) throws IOException {
-        Piece wanted = pieces.get(piece);
-        bytes = intact(wanted, segments.read(wanted.place, bodyId, wanted.offset));
+    private void load(int piece) {
+        if (piece != current) {
+            load(piece, stored(piece));
+        }
+    }
+
+    private void load(int piece, byte[] record) {
+        bytes = record;
+        compressed = pieces.get(piece).place.compressed();
         current = piece;
+    }
+
+    private byte[] stored(int piece) {
+        try {
+            return record(piece);
+        } catch (IOException e) {
+            throw new StoreException(Kind.CORRUPT, "the message cannot be read on this replica", e);
+        }
     }
 
     public int pieceCount() {
@@ -225,27 +241,77 @@ public final class StoredBody implements MailStore.Body {
     }
 
     @Override
-    public int read(long offset, byte[] into, int at, int count) {
+    public byte[] head() {
+        requireOpen();
+        if (head.length == 0) {
+            load(0);
+            head = compressed ? HeaderBlock.read(bytes, SegmentRecord.HEADER_BYTES) : head;
+        }
+        return head;
+    }
+
+    private void requireOpen() {
         if (closed) {
             throw new IllegalStateException("the body is closed");
+        }
+    }
+
+    @Override
+    public int read(long offset, byte[] into, int at, int count) {
+        requireOpen();
+        if (count > 0 && offset <= head.length - count) {
+            System.arraycopy(head, (int) offset, into, at, count);
+            return count;
         }
         int done = 0;
         while (done < count && offset + done < length) {
             long from = offset + done;
             int piece = pieceAt(from);
-            if (piece != current) {
-                try {
-                    load(piece);
-                } catch (IOException e) {
-                    throw new StoreException(Kind.CORRUPT, "the message cannot be read on this replica", e);
-                }
-            }
+            decompress(piece);
             int start = (int) (from - pieces.get(piece).offset);
             int some = Math.min(count - done, pieces.get(piece).place.length() - start);
             System.arraycopy(bytes, SegmentRecord.HEADER_BYTES + start, into, at + done, some);
             done += some;
         }
         return done;
+    }
+
+    private void decompress(int piece) {
+        load(piece);
+        if (compressed) {
+            Piece wanted = pieces.get(piece);
+            bytes = intact(wanted, BodyCodec.decompress(bytes, SegmentRecord.HEADER_BYTES, wanted.place.length()));
+            compressed = false;
+        }
+    }
+
+    @Override
+    public void send(long offset, long count, Taker taker) throws IOException {
+        requireOpen();
+        long end = offset + count;
+        int first = pieceAt(offset);
+        int last = pieceAt(end - 1);
+        if (last - first < 2 || end > length) {
+            MailStore.Body.super.send(offset, count, taker);
+            return;
+        }
+        decompress(first);
+        try (PiecesAhead ahead = new PiecesAhead()) {
+            int next = first + 1;
+            for (int piece = first; piece <= last; piece++) {
+                for (; next <= last && ahead.hasRoom(); next++) {
+                    ahead.add(stored(next), pieces.get(next).place.length());
+                }
+                Piece wanted = pieces.get(piece);
+                byte[] plain = piece == first ? bytes : intact(wanted, ahead.take());
+                bytes = new byte[0]; // A slow client is not to hold it too.
+                current = -1;
+                int to = (int) Math.min(wanted.place.length(), end - wanted.offset);
+                for (int at = (int) Math.max(0, offset - wanted.offset); at < to; at += SEND_BYTES_MAX) {
+                    taker.take(plain, SegmentRecord.HEADER_BYTES + at, Math.min(SEND_BYTES_MAX, to - at));
+                }
+            }
+        }
     }
 
     private int pieceAt(long offset) {

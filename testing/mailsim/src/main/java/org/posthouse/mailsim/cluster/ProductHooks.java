@@ -42,6 +42,7 @@ public final class ProductHooks {
             "link.ReceiveWindow",
             "mailstore.Housekeeping",
             "mailstore.derived.AccountRows",
+            "mailstore.segments.PiecesAhead",
             "mailstore.segments.WriteBehind",
             "resources.Services$Threads",
             "scan.Inspection",
