@@ -29,7 +29,7 @@
               <tr><td>${copy.virtualServer()}</td><td>${copy.node()}</td><td>${copy.text()}</td></tr>
             @endfor
           `)
-          <p class="muted">@template.part.prose("If the other sites are lost, run 'posthouse site switch' on one of these nodes.")</p>
+          <p class="muted">@template.part.prose("If the other sites are lost, run 'posthouse site switch' on each of these nodes.")</p>
         `)
       @endif
     @endfor

@@ -43,10 +43,13 @@ record FarCopySwitch(Recovering recovering, ClusterImage image, Node node) {
                     recovering.users(server.name()),
                     missing(server, now));
         }
-        NodeRecovery.Held settings = recovering.recovery().held().get(ClusterImage.CLUSTER_GROUP);
         return "Switch of " + image.name() + " to the far copy " + site() + ", on " + node.name() + "\n\n"
-                + table.within(100) + "\n"
-                + """
+                + table.within(100) + "\n" + consequences(recovering.lostNodes(), now);
+    }
+
+    String consequences(List<String> lost, long now) {
+        NodeRecovery.Held settings = recovering.recovery().held().get(ClusterImage.CLUSTER_GROUP);
+        return """
                 If you switch:
                 - Mail that was accepted after those times may be lost. Its senders were told that it had
                   arrived, and will not send it again.
@@ -55,13 +58,13 @@ record FarCopySwitch(Recovering recovering, ClusterImage image, Node node) {
                 """
                 + "- Users and settings are as of their last change known here"
                 + (settings.lastMillis() < 0 ? "" : ", " + Recovering.time(settings.lastMillis(), now)) + ".\n"
-                + "- " + String.join(", ", recovering.lostNodes())
-                + (recovering.lostNodes().size() == 1 ? " leaves" : " leave") + " the cluster for good.\n\n"
+                + "- " + String.join(", ", lost)
+                + (lost.size() == 1 ? " leaves" : " leave") + " the cluster for good.\n\n"
                 + "Make sure that they are off and stay off. If they are only cut off from here, they are still\n"
                 + "serving, and a switch makes two clusters. If they can come back, waiting loses nothing.\n";
     }
 
-    private String missing(VirtualServer server, long now) {
+    String missing(VirtualServer server, long now) {
         NodeRecovery recovery = recovering.recovery();
         NodeRecovery.Held held = recovery.held().get(server.name());
         if (server.shared().isPresent()) {
@@ -72,31 +75,45 @@ record FarCopySwitch(Recovering recovering, ClusterImage image, Node node) {
                     + ". It will stay failed";
         }
         long complete = Math.max(held.lastMillis(), recovery.completeAt(server.name()));
-        return (complete <= 0 ? "changes of an unknown time" : "changes after " + Recovering.time(complete, now))
-                + (held.filling() ? "; this copy was still being filled" : "");
+        return changesAfter(complete, now) + (held.filling() ? "; this copy was still being filled" : "");
+    }
+
+    static String changesAfter(long complete, long now) {
+        return complete <= 0 ? "changes of an unknown time" : "changes after " + Recovering.time(complete, now);
     }
 
     String next() {
         boolean sample = recovering.installation() instanceof ClusterFolder;
-        String dir = " --dir " + recovering.installation().dir();
+        List<String> steps = new ArrayList<>(List.of(start(node.name())));
+        steps.addAll(publishing());
+        steps.add("All mail is on this one machine. Add others, new or with empty folders: posthouse node "
+                + (sample ? "add" : "admit NAME") + " --site SITE");
+        return node.name() + " is the only node now, and " + site() + " an ordinary site. Next:\n" + numbered(steps)
+                + Recovering.warning(recovering.lostNodes());
+    }
+
+    String start(String name) {
+        return "Start the node: "
+                + (recovering.installation() instanceof ClusterFolder sample
+                        ? "posthouse node start " + name + " --dir " + sample.dir()
+                        : "systemctl start posthouse-node");
+    }
+
+    /// The steps that bring clients and mail here.
+    List<String> publishing() {
         List<String> frontEnds = image.frontEnds().sites().keySet().stream()
                 .filter(name -> image.frontEnds().site(name).equals(site()))
                 .toList();
-        List<String> steps = new ArrayList<>();
-        steps.add("Start the node: "
-                + (sample ? "posthouse node start " + node.name() + dir : "systemctl start posthouse-node"));
-        steps.add(
+        return List.of(
                 frontEnds.isEmpty()
                         ? "This site has no front end. Add one: posthouse front-end admit NAME --site " + site()
-                        : "Point the MX records and the name that clients use at " + String.join(", ", frontEnds)
-                                + ".");
-        steps.add("Check the result, and what DNS must say now: posthouse status, posthouse domain dns DOMAIN");
-        steps.add("All mail is on this one machine. Add others, new or with empty folders: posthouse node "
-                + (sample ? "add" : "admit NAME") + " --site SITE");
-        return node.name() + " is the only node now, and " + site() + " an ordinary site. Next:\n"
-                + IntStream.range(0, steps.size())
-                        .mapToObj(k -> "  " + (k + 1) + ". " + steps.get(k) + "\n")
-                        .collect(Collectors.joining())
-                + recovering.warning();
+                        : "Point the MX records and the name that clients use at " + String.join(", ", frontEnds) + ".",
+                "Check the result, and what DNS must say now: posthouse status, posthouse domain dns DOMAIN");
+    }
+
+    static String numbered(List<String> steps) {
+        return IntStream.range(0, steps.size())
+                .mapToObj(k -> "  " + (k + 1) + ". " + steps.get(k) + "\n")
+                .collect(Collectors.joining());
     }
 }

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import java.util.function.Function;
 import org.posthouse.agent.NodeRecovery;
 import org.posthouse.agent.NodeRecovery.Held;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.FarCopies;
 import org.posthouse.cluster.Node;
 import org.posthouse.replication.Position;
 import org.posthouse.services.machine.ClusterFolder;
@@ -49,9 +51,9 @@ record Recovering(Installation installation, NodeSetup setup, NodeRecovery recov
 
     /// Reports a recovery that was cut short, and finishes it if that is confirmed.
     static Optional<String> resume(Installation installation, NodeSetup setup, boolean confirmed) throws IOException {
-        Optional<RecoveryJournal> begun = RecoveryJournal.find(setup.folder());
+        Optional<RecoveryJournal> begun = RecoveryJournal.find(installation, setup);
         if (begun.isPresent() && confirmed) {
-            finish(installation, setup.folder(), begun.get());
+            finish(installation, folder(installation, begun.get().node()), begun.get());
         }
         return begun.map(_ -> "A recovery of " + setup.name() + " was cut short"
                 + (confirmed ? "; it is finished now. Start the node." : ": 'cluster recover --yes' finishes it."));
@@ -92,6 +94,9 @@ record Recovering(Installation installation, NodeSetup setup, NodeRecovery recov
             row(table, server, Long.toString(users(server)), now);
         }
         text.append(table).append('\n');
+        if (!FarCopies.beside(image, image.nodes().get(setup.name())).isEmpty()) {
+            text.append("It holds only a part of a far copy. 'posthouse site switch' goes on with all parts.\n\n");
+        }
         text.append("If this node goes on alone:\n");
         lostNodes().forEach(node -> text.append("- ").append(node).append(" is out of the cluster for good.\n"));
         recovery.held().forEach((group, held) -> {
@@ -170,13 +175,8 @@ record Recovering(Installation installation, NodeSetup setup, NodeRecovery recov
 
     /// Why this must not be done, empty if nothing is known.
     List<String> objections() throws IOException {
-        List<String> against = new ArrayList<>();
-        List<String> answering = answering();
-        if (!answering.isEmpty()) {
-            against.add("These nodes still answer: " + String.join(", ", answering)
-                    + ". Recovery is unnecessary while a majority is up, and would create a"
-                    + " second cluster. If they have no majority either, stop them first.");
-        }
+        List<String> against =
+                new ArrayList<>(stillAnswering(List.of()).stream().toList());
         for (var other : otherSurvivors().entrySet()) {
             if (ahead(other.getValue(), recovery)) {
                 against.add(other.getKey() + " holds more than " + setup.name() + ": recover there instead ("
@@ -186,13 +186,23 @@ record Recovering(Installation installation, NodeSetup setup, NodeRecovery recov
         return against;
     }
 
+    /// The objection that other nodes than these still run.
+    Optional<String> stillAnswering(Collection<String> staying) throws IOException {
+        return Optional.of(String.join(", ", answering(staying)))
+                .filter(nodes -> !nodes.isEmpty())
+                .map(nodes -> "These nodes still answer: " + nodes
+                        + ". Recovery is unnecessary while a majority is up, and would create a"
+                        + " second cluster. If they have no majority either, stop them first.");
+    }
+
     /// Nodes that take a connection on their link port.
-    private List<String> answering() throws IOException {
-        SortedMap<String, InetSocketAddress> known = new TreeMap<>(setup.peers());
+    private List<String> answering(Collection<String> staying) throws IOException {
+        Map<String, InetSocketAddress> known = new TreeMap<>(setup.peers());
         for (Node node : recovery.image().nodes().values()) {
             known.put(node.name(), new InetSocketAddress(node.host(), node.linkPort()));
         }
         known.remove(setup.name());
+        staying.forEach(known::remove);
         List<String> answering = new ArrayList<>();
         for (var each : known.entrySet()) {
             if (answers(each.getValue())) {
@@ -274,17 +284,18 @@ record Recovering(Installation installation, NodeSetup setup, NodeRecovery recov
     static void finish(Installation installation, Path nodeFolder, RecoveryJournal journal) throws IOException {
         NodeRecovery.commit(nodeFolder, journal.from(), journal.to(), journal.groups(), journal.lost());
         Files.deleteIfExists(nodeFolder.resolve(NodeSetup.FORMING));
+        SortedMap<String, String> peers = new TreeMap<>();
+        if (journal.site() != null) {
+            SpreadSwitch.commit(installation, journal);
+            peers.putAll(journal.site().members());
+            peers.remove(journal.node());
+        }
         switch (installation) {
             case Machine machine -> {
                 Machine.NodeFile file = machine.nodeFile().orElseThrow();
                 keep(machine.dir().resolve("node.json"));
                 machine.write(new Machine.NodeFile(
-                        journal.to(),
-                        file.name(),
-                        file.address(),
-                        file.replicationPort(),
-                        file.linkPort(),
-                        new TreeMap<>()));
+                        journal.to(), file.name(), file.address(), file.replicationPort(), file.linkPort(), peers));
                 if (!machine.known().isEmpty()) {
                     for (String lost : journal.lostNodes()) {
                         machine.forget(lost);
@@ -294,10 +305,19 @@ record Recovering(Installation installation, NodeSetup setup, NodeRecovery recov
             }
             case ClusterFolder sample -> {
                 keep(sample.dir().resolve(SampleCluster.FILE));
-                sample.sample().recovered(journal.to(), journal.node()).save(sample.dir());
+                List<String> survivors = new ArrayList<>(peers.keySet());
+                survivors.add(journal.node());
+                sample.sample().recovered(journal.to(), survivors).save(sample.dir());
             }
         }
         RecoveryJournal.delete(nodeFolder);
+    }
+
+    static Path folder(Installation installation, String node) {
+        return switch (installation) {
+            case Machine machine -> machine.nodeFolder();
+            case ClusterFolder sample -> sample.process(node);
+        };
     }
 
     private static void keep(Path file) throws IOException {
@@ -329,13 +349,13 @@ record Recovering(Installation installation, NodeSetup setup, NodeRecovery recov
                                 + " ones with empty folders");
         return setup.name() + " is the only node of the cluster now. Its old files are kept in "
                 + setup.folder().resolve("raft") + "/*/before-recovery until you delete them. Next:\n  "
-                + String.join("\n  ", steps) + "\n" + warning();
+                + String.join("\n  ", steps) + "\n" + warning(lostNodes());
     }
 
-    String warning() {
-        return lostNodes().isEmpty()
+    static String warning(List<String> lost) {
+        return lost.isEmpty()
                 ? ""
-                : "Never start the lost nodes (" + String.join(", ", lostNodes()) + ") with what is on their disks:"
+                : "Never start the lost nodes (" + String.join(", ", lost) + ") with what is on their disks:"
                         + " together they would go on as the old cluster, beside this one.\n";
     }
 

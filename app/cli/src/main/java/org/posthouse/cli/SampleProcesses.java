@@ -51,7 +51,9 @@ final class SampleProcesses {
     static ProcessHandle start(ClusterFolder folder, String name) throws IOException {
         boolean node = folder.sample().nodeNames().contains(name);
         if (node) {
-            RecoveryJournal.requireNone(folder.node(name));
+            RecoveryJournal.requireNone(folder.node(RecoveryJournal.find(folder, folder.node(name))
+                    .map(RecoveryJournal::node)
+                    .orElse(name)));
             folder.makeNode(name);
         }
         Path log = folder.process(name).resolve("log");

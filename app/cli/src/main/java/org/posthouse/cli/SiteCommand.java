@@ -3,6 +3,7 @@ package org.posthouse.cli;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.posthouse.operations.Prompts;
 import org.posthouse.operations.Questions;
 import org.posthouse.services.machine.Installation;
@@ -18,18 +19,27 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = "Say which machines can be lost together, keep a far copy, and switch to it.")
 final class SiteCommand extends OperatorCommand {
+    private static final String UNCHANGED = "Nothing was changed. To switch, give the command again with --yes.";
+    private static final String REASON = "an operator switched to the far copy ";
 
     @Command(
             name = "switch",
             mixinStandardHelpOptions = true,
             description = "Continue on this stopped node of a far copy after the other sites are lost. Shows what may"
-                    + " be missing, then asks for confirmation at a terminal.",
+                    + " be missing, then asks for confirmation at a terminal. If the site has several nodes, run it on"
+                    + " each in turn while the others are running.",
             exitCodeListHeading = "Exit status:%n",
             exitCodeList = {"0:shown, or done", "1:refused"})
     int switchOver(
             @Mixin DirOption dir,
             @Parameters(paramLabel = "NAME", arity = "0..1", description = "The node, in a sample cluster.")
                     Optional<String> name,
+            @Option(
+                            names = "--without",
+                            paramLabel = "NODE",
+                            split = ",",
+                            description = "Begin although these nodes of the site are missing. They can follow later.")
+                    List<String> without,
             @Option(names = "--yes", description = "Switch without asking.") boolean yes)
             throws IOException {
         Installation installation = dir.open();
@@ -38,20 +48,51 @@ final class SiteCommand extends OperatorCommand {
         if (interrupted.isPresent()) {
             return say(interrupted.get());
         }
+        if (SpreadSwitch.isDone(installation, setup)) {
+            return say(setup.name() + " has switched already. Start the node.");
+        }
         Recovering recovering = Recovering.look(installation, setup);
         FarCopySwitch plan = FarCopySwitch.of(recovering);
+        Set<String> others = FarNeighbours.of(plan).keySet();
+        List<String> missing = without == null ? List.of() : without;
+        if (!others.containsAll(missing)) {
+            throw wrong("--without takes the nodes that share the far copy with " + setup.name() + ": "
+                    + (others.isEmpty() ? "there are none" : String.join(", ", others)));
+        }
+        if (!others.isEmpty()) {
+            return switchWithOthers(plan, missing, yes);
+        }
         say(plan.report(System.currentTimeMillis()));
-        List<String> objections = recovering.objections();
+        requireNone(recovering.objections());
+        if (!yes && !confirmed(plan.site())) {
+            return say(UNCHANGED);
+        }
+        // Read again: the question may have been open for long.
+        Recovering.look(installation, setup).act(REASON + plan.site(), System.currentTimeMillis());
+        return say(plan.next());
+    }
+
+    private int switchWithOthers(FarCopySwitch own, List<String> without, boolean yes) throws IOException {
+        SpreadSwitch plan = SpreadSwitch.of(own, without);
+        say(plan.report(System.currentTimeMillis()));
+        requireNone(plan.objections());
+        if (!yes) {
+            if (!confirmed(own.site())) {
+                return say(UNCHANGED);
+            }
+            Recovering again = Recovering.look(
+                    own.recovering().installation(), own.recovering().setup());
+            plan = SpreadSwitch.of(FarCopySwitch.of(again), without);
+            requireNone(plan.objections());
+        }
+        plan.act(REASON + own.site(), System.currentTimeMillis());
+        return say(plan.next());
+    }
+
+    private static void requireNone(List<String> objections) throws IOException {
         if (!objections.isEmpty()) {
             throw new IOException("cannot switch: " + String.join(" ", objections));
         }
-        if (!yes && !confirmed(plan.site())) {
-            return say("Nothing was changed. To switch, give the command again with --yes.");
-        }
-        // Read again: the question may have been open for long.
-        Recovering.look(installation, setup)
-                .act("an operator switched to the far copy " + plan.site(), System.currentTimeMillis());
-        return say(plan.next());
     }
 
     private boolean confirmed(String site) throws IOException {

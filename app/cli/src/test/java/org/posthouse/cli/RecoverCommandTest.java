@@ -162,7 +162,7 @@ class RecoverCommandTest {
     void aSampleClusterForgetsTheLost() {
         SampleCluster sample = new SampleCluster("s", UUID.randomUUID(), 0, 20_000, 4, 1, 1, 1, List.of("n2"));
         UUID to = UUID.randomUUID();
-        SampleCluster recovered = sample.recovered(to, "n3");
+        SampleCluster recovered = sample.recovered(to, List.of("n3"));
         assertThat(recovered.nodeNames()).containsExactly("n3");
         assertThat(recovered.id()).isEqualTo(to);
         assertThat(recovered.nextNode(false)).isEqualTo("n5");

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -183,10 +184,10 @@ public record Certificates(
                         acme);
     }
 
-    /// After a recovery on one node alone.
-    public Certificates of(String node) {
+    /// After a recovery on these nodes.
+    public Certificates of(Collection<String> nodes) {
         SortedMap<String, Certificate> own = new TreeMap<>(shown);
-        own.keySet().retainAll(List.of(node));
+        own.keySet().retainAll(nodes);
         return new Certificates(Collections.unmodifiableSortedMap(own), revoked, outsiders, signedSince, acme);
     }
 

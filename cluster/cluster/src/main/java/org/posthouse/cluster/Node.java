@@ -73,7 +73,7 @@ public record Node(
         return host.equals(other.host) && replicationPort == other.replicationPort && linkPort == other.linkPort;
     }
 
-    Node in(NodeState newState, long at, String why) {
+    public Node in(NodeState newState, long at, String why) {
         return copy(next -> {
             next.state = newState;
             next.since = at;

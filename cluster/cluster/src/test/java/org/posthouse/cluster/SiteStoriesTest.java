@@ -253,7 +253,7 @@ class SiteStoriesTest extends ModelStories {
         steps(700);
 
         for (String far : List.of("x1", "x2")) {
-            assertThat(rolesOn(far)).hasSize(3).containsOnly(Replica.Role.LISTENER);
+            assertThat(rolesOn(far)).hasSize(2).containsOnly(Replica.Role.LISTENER);
             assertThat(cluster.image.ownedBy(far)).isEmpty();
         }
         assertThat(problems("a")).anyMatch(text -> text.contains("'posthouse site switch'"));

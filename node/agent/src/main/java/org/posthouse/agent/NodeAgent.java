@@ -142,6 +142,7 @@ public final class NodeAgent implements AutoCloseable {
         timer = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("agent-timer").factory());
         register(settings.services(), snapshots, copies, bodies);
+        SwitchCall.register(settings, cluster, remembered);
         server = LinkServer.start(
                 new InetSocketAddress(settings.host(), settings.linkPort()),
                 settings.identity(),

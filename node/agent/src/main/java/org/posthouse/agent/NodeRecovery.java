@@ -6,8 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -21,6 +24,7 @@ import org.posthouse.cluster.Witness;
 import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.recovery.ClusterRecovery;
+import org.posthouse.cluster.recovery.SiteSwitch;
 import org.posthouse.mailstore.LogEntries;
 import org.posthouse.replication.GroupName;
 import org.posthouse.replication.Member;
@@ -186,18 +190,61 @@ public final class NodeRecovery {
                 incarnations.put(group, replica.replica().self().incarnation()));
         int own = incarnations.remove(ClusterImage.CLUSTER_GROUP);
         var event = new Event.Recovered(successor.toString(), node, own, incarnations, reason);
-        Change change = ClusterRecovery.plan(image, event, now);
-        for (var each : held.entrySet()) {
-            boolean clusterGroup = each.getKey().equals(ClusterImage.CLUSTER_GROUP);
-            byte[] entry = clusterGroup ? Json.bytes(change) : LogEntries.recovered(now, new SecureRandom());
-            Node self = image.nodes().get(node);
-            Member alone = new Member(
-                    each.getValue().replica().self(),
-                    self.host(),
-                    self.replicationPort(),
-                    Member.Role.VOTER,
-                    clusterGroup ? 0 : 1);
-            recovery.prepare(new GroupName(each.getKey()), successor, alone, List.of(entry));
+        prepareCluster(successor, ClusterRecovery.plan(image, event, now));
+        prepareServers(successor, incarnations.keySet(), now);
+    }
+
+    /// The part of [#prepare] for the cluster group.
+    public void prepareCluster(UUID successor, Change change) throws IOException {
+        prepareGroup(ClusterImage.CLUSTER_GROUP, successor, 0, Json.bytes(change));
+    }
+
+    /// The part of [#prepare] for some of the virtual servers that are held.
+    public void prepareServers(UUID successor, Collection<String> servers, long now) throws IOException {
+        for (String server : servers) {
+            prepareGroup(server, successor, 1, LogEntries.recovered(now, new SecureRandom()));
+        }
+    }
+
+    private void prepareGroup(String group, UUID successor, int priority, byte[] entry) throws IOException {
+        Node self = image.nodes().get(node);
+        Member alone = new Member(
+                held.get(group).replica().self(), self.host(), self.replicationPort(), Member.Role.VOTER, priority);
+        recovery.prepare(new GroupName(group), successor, alone, List.of(entry));
+    }
+
+    /// The usable replicas of virtual servers.
+    public SortedMap<String, SiteSwitch.Copy> copies() {
+        SortedMap<String, SiteSwitch.Copy> copies = new TreeMap<>();
+        held.forEach((group, one) -> copies.put(
+                group,
+                new SiteSwitch.Copy(
+                        node, one.replica().self().incarnation(), Math.max(one.lastMillis(), completeAt(group)))));
+        copies.remove(ClusterImage.CLUSTER_GROUP);
+        return copies;
+    }
+
+    /// Ends a [#commit] on one of several nodes: it sets aside all other replicas. May be repeated.
+    ///
+    /// @param groups that were committed
+    /// @param expected what the new image has on this node; the node will report as lost what it lacks of that
+    public static void keepOnly(Path folder, List<String> groups, Map<String, Integer> expected) throws IOException {
+        NodeMemory memory = new NodeMemory(folder.resolve("agent"));
+        Set<String> others = new TreeSet<>(memory.held().keySet());
+        others.add(ClusterImage.CLUSTER_GROUP);
+        others.addAll(expected.keySet());
+        groups.forEach(others::remove);
+        for (String group : others) {
+            setAside(folder.resolve("raft").resolve(group));
+            setAside(folder.resolve("store").resolve(group));
+            if (expected.containsKey(group)) {
+                memory.hold(group, expected.get(group), false);
+            } else {
+                memory.drop(group);
+            }
+        }
+        if (groups.isEmpty()) {
+            memory.begin(0); // It may have been wiped at a time that the new image knows nothing of.
         }
     }
 

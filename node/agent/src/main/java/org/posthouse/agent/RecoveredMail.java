@@ -21,6 +21,7 @@ import org.posthouse.cluster.recovery.MailCopy;
 import org.posthouse.cluster.recovery.MailCopy.Scope;
 import org.posthouse.cluster.recovery.MoveSettlement;
 import org.posthouse.cluster.recovery.RecoveredGroups;
+import org.posthouse.cluster.recovery.SiteSwitch;
 import org.posthouse.cluster.recovery.UnsettledMail;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkServices;
@@ -74,9 +75,10 @@ final class RecoveredMail {
         if (due && busy.compareAndSet(false, true)) {
             Thread.ofVirtual().name("recovered-mail").start(() -> {
                 try {
-                    forgetDeleted(image);
+                    write(new UnsettledMail(image).obsolete());
                     settle(cluster.linearizable(WITHIN));
                     ClusterImage newest = cluster.linearizable(WITHIN);
+                    write(SiteSwitch.opening(newest));
                     for (String group : newest.virtualServers().keySet()) {
                         repair(newest, group);
                     }
@@ -89,8 +91,7 @@ final class RecoveredMail {
         }
     }
 
-    private void forgetDeleted(ClusterImage image) throws IOException {
-        List<UpdateRegistry.Write> writes = new UnsettledMail(image).obsolete();
+    private void write(List<UpdateRegistry.Write> writes) throws IOException {
         if (!writes.isEmpty()) {
             require(new UpdateRegistry(writes, ""));
         }
@@ -103,7 +104,11 @@ final class RecoveredMail {
     private void settle(ClusterImage image) throws IOException {
         SortedMap<String, StoreSource> led = new TreeMap<>();
         RecoveredGroups.all(image).forEach(group -> copies.led(group).ifPresent(store -> led.put(group, store)));
-        if (led.isEmpty() || isOpening(image, led.keySet())) {
+        // A node that was written off must first count as up again.
+        led.keySet().removeIf(group -> isLeftOut(image, group));
+        if (led.keySet().stream().allMatch(group -> RecoveredGroups.settled(image, group))
+                || isOpening(image, led.keySet())
+                || !SiteSwitch.missing(image).isEmpty()) {
             return;
         }
         tries++;
@@ -112,9 +117,10 @@ final class RecoveredMail {
         led.values().forEach(store -> StoredCopy.scopes(store)
                 .forEach(scope -> scopes.add(new Scope(scope.owner(), scope.folder()))));
         List<VirtualServer> asked = new ArrayList<>(image.virtualServers().values());
+        asked.removeIf(server -> isLeftOut(image, server.name()));
         for (List<Scope> some :
                 scopes.stream().gather(Gatherers.windowFixed(SCOPES_AT_ONCE)).toList()) {
-            SortedMap<String, List<MailCopy>> answers = askAll(asked, some);
+            SortedMap<String, List<MailCopy>> answers = askAll(image, asked, some);
             for (int at = 0; at < some.size(); at++) {
                 SortedMap<String, MailCopy> found = new TreeMap<>();
                 for (var answer : answers.entrySet()) {
@@ -129,10 +135,14 @@ final class RecoveredMail {
         }
         require(new UpdateRegistry(
                 led.keySet().stream()
-                        .map(group -> RecoveredGroups.remove(image, group))
+                        .map(group -> RecoveredGroups.settle(image, group))
                         .toList(),
                 ""));
         tries = 0;
+    }
+
+    private static boolean isLeftOut(ClusterImage image, String group) {
+        return SiteSwitch.includes(image, group) && !SiteSwitch.awaits(image, group);
     }
 
     /// Whether another recovered group is still replaying its log here. All are settled together.
@@ -144,13 +154,14 @@ final class RecoveredMail {
     }
 
     /// @param asked loses those that are not waited for any longer
-    private SortedMap<String, List<MailCopy>> askAll(List<VirtualServer> asked, List<Scope> scopes) throws IOException {
+    private SortedMap<String, List<MailCopy>> askAll(ClusterImage image, List<VirtualServer> asked, List<Scope> scopes)
+            throws IOException {
         SortedMap<String, List<MailCopy>> answers = new TreeMap<>();
         for (VirtualServer server : List.copyOf(asked)) {
             try {
                 ask(server, scopes).ifPresent(answer -> answers.put(server.name(), answer));
             } catch (IOException e) {
-                if (tries < TRIES_FOR_ALL) {
+                if (tries < TRIES_FOR_ALL || SiteSwitch.awaits(image, server.name())) {
                     throw new IOException(server.name() + " does not answer: " + e.getMessage(), e);
                 }
                 LOG.warn("{} does not answer, so its moves are not settled: {}", server.name(), e.getMessage());

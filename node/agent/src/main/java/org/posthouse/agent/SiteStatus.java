@@ -13,7 +13,7 @@ import org.posthouse.cluster.coordinator.SiteSurvival;
 ///
 /// @param survivesLoss whether mail goes on by itself if all of it is lost now
 /// @param problems why it does not
-/// @param copies of a far copy: one for each of its nodes and each virtual server
+/// @param copies of a far copy: one for each virtual server, and a second while that changes its node
 public record SiteStatus(
         String name,
         boolean farCopy,
@@ -23,10 +23,16 @@ public record SiteStatus(
         List<SiteSurvival.Problem> problems,
         List<CopyStatus> copies) {
 
+    /// @param node `""` if there is no copy, and the site has several nodes
     /// @param state `following`, `filling`, `unreachable`, `missing`, or `shared` if there is no log to copy
     /// @param lagEntries committed entries that it lacks; -1 if not known
     /// @param lagSeconds the age of the oldest of those; -1 unless it is `following` or `unreachable`
     public record CopyStatus(String virtualServer, String node, String state, long lagEntries, long lagSeconds) {
+        /// For example `vs1 on n9`.
+        public String title() {
+            return virtualServer + (node.isEmpty() ? "" : " on " + node);
+        }
+
         /// For example `2 s behind (140 entries)`.
         public String text() {
             return switch (state) {
@@ -42,10 +48,23 @@ public record SiteStatus(
         }
     }
 
+    /// @param spread whether the nodes of a far copy share the virtual servers
     /// @param lagMillis of a replica in a storage group
-    static SiteStatus of(SiteSurvival site, List<ServerStatus> servers, ToLongBiFunction<String, Replica> lagMillis) {
+    static SiteStatus of(
+            SiteSurvival site,
+            boolean spread,
+            List<ServerStatus> servers,
+            ToLongBiFunction<String, Replica> lagMillis) {
         List<CopyStatus> copies = new ArrayList<>();
-        if (site.farCopy()) {
+        if (site.farCopy() && spread && site.nodes().size() > 1) {
+            for (ServerStatus server : servers) {
+                List<CopyStatus> found = site.nodes().stream()
+                        .map(node -> copy(server, node, lagMillis))
+                        .filter(copy -> !List.of("missing", "shared").contains(copy.state()))
+                        .toList();
+                copies.addAll(found.isEmpty() ? List.of(copy(server, "", lagMillis)) : found);
+            }
+        } else if (site.farCopy()) {
             site.nodes().forEach(node -> servers.forEach(server -> copies.add(copy(server, node, lagMillis))));
         }
         return new SiteStatus(

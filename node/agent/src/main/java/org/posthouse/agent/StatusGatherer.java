@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.posthouse.agent.StatusReport.ReplicaStatus;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.DiskTrouble;
+import org.posthouse.cluster.FarCopies;
 import org.posthouse.cluster.GroupState;
 import org.posthouse.cluster.HistoryEntry;
 import org.posthouse.cluster.Node;
@@ -203,7 +204,8 @@ record StatusGatherer(
                 .map(StatusReport.FrontEndStatus::name)
                 .toList();
         return SiteSurvival.of(image, facts, up).stream()
-                .map(site -> SiteStatus.of(site, servers, (group, copy) -> farCopies.millis(group, copy, now)))
+                .map(site -> SiteStatus.of(
+                        site, FarCopies.spread(image), servers, (group, copy) -> farCopies.millis(group, copy, now)))
                 .toList();
     }
 

@@ -303,6 +303,22 @@ class InterruptedMoveTest {
     }
 
     @Test
+    void aNodeThatFollowsASwitchLateReplacesNoMailboxInService() {
+        planMove(true);
+        var late = RecoveredGroups.add("vs2", RecoveredGroups.Source.FAR_COPY);
+        ClusterImage image = decided(images.getFirst(), UpdateRegistry.of("", late));
+        Function<Long, MailCopy> copy =
+                age -> new MailCopy(MailCopy.State.HERE, age, false, false, new TreeMap<>(Map.of(1L, age)), List.of());
+
+        MoveSettlement settlement = new MoveSettlement(image);
+        settlement.settle(scope, new TreeMap<>(Map.of("vs1", copy.apply(1L), "vs2", copy.apply(9L))));
+
+        ClusterImage after = decided(image, settlement.take().orElseThrow());
+        assertThat(home(after)).isEqualTo("vs1");
+        assertThat(CopyRepair.all(after)).extracting(CopyRepair::group).containsExactly("vs2");
+    }
+
+    @Test
     void aRecoveredTargetIsHandedTheDeletedMailAgain() {
         planMove(true);
         ClusterImage checking = images.get(images.size() - 2);

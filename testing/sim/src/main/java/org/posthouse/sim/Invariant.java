@@ -64,6 +64,8 @@ enum Invariant {
     FAR_COPY_NEVER_COUNTS,
     /// With nothing broken, a far copy gets every committed entry.
     FAR_COPY_GETS_EVERYTHING,
+    /// With nothing broken, a far site holds each virtual server once, and its nodes hold equally many.
+    FAR_COPY_SPREAD,
     /// A commit takes less than a round trip to the far copy.
     FAR_COPY_SLOWS_NOTHING,
     /// A user is served by the virtual server that the directory names, and by no other.

@@ -262,8 +262,7 @@ final class Leadership {
             int candidate = index;
             boolean waits = world.makes(Mistake.COMMIT_WAITS_FOR_FAR_COPY)
                     && config.members().stream()
-                            .anyMatch(id ->
-                                    id.node().equals(SiteLayout.FAR_NODE) && match(id) > 0 && match(id) < candidate);
+                            .anyMatch(id -> SiteLayout.isFar(id.node()) && match(id) > 0 && match(id) < candidate);
             if (!waits && config.majority(id -> match(id) >= candidate)) {
                 member.commit(index);
                 followers.forEach((id, follower) -> {

@@ -59,6 +59,8 @@ enum Mistake {
     FAR_COPY_VOTES,
     /// The far copy gets no replica.
     FAR_COPY_FORGOTTEN,
+    /// A new far copy is made on the first far node, whichever was planned.
+    FAR_COPY_ON_ONE_NODE,
     /// A leader commits only what the far copy has too.
     COMMIT_WAITS_FOR_FAR_COPY,
     /// Operators are told of every site that its loss is survived.

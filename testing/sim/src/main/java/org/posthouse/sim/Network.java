@@ -109,7 +109,7 @@ final class Network {
                 return;
             }
         }
-        boolean far = from.name.equals(SiteLayout.FAR_NODE) || to.equals(SiteLayout.FAR_NODE);
+        boolean far = SiteLayout.isFar(from.name) != SiteLayout.isFar(to);
         target.receive(
                 target == from ? 0 : delay() + (far && world.siteFaults.distant() ? FAR_MILLIS : 0),
                 () -> arrival.accept(target.agent()));

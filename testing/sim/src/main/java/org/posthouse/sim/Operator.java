@@ -68,9 +68,7 @@ final class Operator {
     private void evict(String node) {
         ClusterImage image = world.images.newest();
         long staying = image.nodes().values().stream()
-                .filter(one -> one.duty() != NodeDuty.EVICTING
-                        && one.up()
-                        && !one.name().equals(SiteLayout.FAR_NODE))
+                .filter(one -> one.duty() != NodeDuty.EVICTING && one.up() && !SiteLayout.isFar(one.name()))
                 .count();
         if (staying > world.planned.nodes().size()) {
             submit(new Command.EvictNode(node));

@@ -64,7 +64,7 @@ final class SiteCheck {
                     .or(() -> ofHeir(image, server, near))
                     .or(() -> ofFarCopies(image, server));
         }
-        return found;
+        return found.or(() -> ofFarShares(image));
     }
 
     private static Optional<Violation> ofVotes(ClusterImage image, String group, ReplicaSet set, long sites) {
@@ -103,18 +103,39 @@ final class SiteCheck {
                                 + " has room"));
     }
 
-    private static Optional<Violation> ofFarCopies(ClusterImage image, VirtualServer server) {
+    private static List<String> farHolders(ClusterImage image, VirtualServer server) {
         return image.nodes().values().stream()
-                .filter(node -> node.farCopy() && server.replicas().of(node).isEmpty())
-                .findFirst()
-                .map(node -> new Violation(
-                        Invariant.FAR_COPY_GETS_EVERYTHING, node.name() + " has no copy of " + server.name()));
+                .filter(node -> node.farCopy() && server.replicas().of(node).isPresent())
+                .map(Node::name)
+                .toList();
+    }
+
+    private static Optional<Violation> ofFarCopies(ClusterImage image, VirtualServer server) {
+        List<String> holders = farHolders(image, server);
+        return holders.size() == 1 || image.nodes().values().stream().noneMatch(Node::farCopy)
+                ? Optional.empty()
+                : Optional.of(new Violation(
+                        holders.isEmpty() ? Invariant.FAR_COPY_GETS_EVERYTHING : Invariant.FAR_COPY_SPREAD,
+                        server.name() + " has its far copies on " + holders));
+    }
+
+    private static Optional<Violation> ofFarShares(ClusterImage image) {
+        List<Long> shares = image.nodes().values().stream()
+                .filter(Node::farCopy)
+                .map(node -> image.virtualServers().values().stream()
+                        .filter(server -> server.replicas().on(node.name()))
+                        .count())
+                .sorted()
+                .toList();
+        return shares.isEmpty() || shares.getLast() - shares.getFirst() <= 1
+                ? Optional.empty()
+                : Optional.of(new Violation(Invariant.FAR_COPY_SPREAD, "the far nodes hold " + shares + " copies"));
     }
 
     /// In a cluster that is whole: a write does not wait for the far copy, and gets there.
     static void checkFarCopy(World world) {
-        Node far = world.images.newest().nodes().get(SiteLayout.FAR_NODE);
-        if (far == null) {
+        ClusterImage image = world.images.newest();
+        if (image.nodes().values().stream().noneMatch(Node::farCopy)) {
             return;
         }
         for (String server : world.planned.virtualServers().keySet()) {
@@ -124,11 +145,12 @@ final class SiteCheck {
                     server + " takes more than " + COMMIT_MILLIS_MAX + " ms to commit");
             int committed = world.logs.committed(server).size();
             world.time.runUntil(world.time.now() + COPIED_MILLIS);
-            RaftDisk copy = world.nodes.get(far.name()).disk().groups.get(server);
+            String far = farHolders(image, image.virtualServers().get(server)).getFirst();
+            RaftDisk copy = world.nodes.get(far).disk().groups.get(server);
             Violation.unless(
                     copy != null && copy.forced() >= committed,
                     Invariant.FAR_COPY_GETS_EVERYTHING,
-                    far.name() + " lacks entry " + committed + " of " + server);
+                    far + " lacks entry " + committed + " of " + server);
             world.tally.add("far copies compared");
         }
     }

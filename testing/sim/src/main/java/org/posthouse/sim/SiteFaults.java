@@ -2,8 +2,10 @@ package org.posthouse.sim;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Node;
@@ -20,11 +22,11 @@ final class SiteFaults {
     private final World world;
     private final Operator operator;
 
-    /// Where each node is meant to be, but for the far one.
+    /// Where each node is meant to be, but for the far ones.
     private final SortedMap<String, String> sites = new TreeMap<>();
 
     private boolean farCopy = true;
-    private boolean farAdded;
+    private final Set<String> farAdded = new TreeSet<>();
     private boolean calm;
 
     SiteFaults(World world) {
@@ -35,8 +37,8 @@ final class SiteFaults {
     void begin() {
         world.layout.ifPresent(layout -> {
             sites.putAll(layout.byNode());
-            if (layout.farCopy()) {
-                SimNode far = new SimNode(world, SiteLayout.FAR_NODE, new NodeDisk(false));
+            for (String name : layout.farNodes()) {
+                SimNode far = new SimNode(world, name, new NodeDisk(false));
                 world.nodes.put(far.name, far);
                 far.start();
             }
@@ -54,17 +56,23 @@ final class SiteFaults {
         return world.random.nextInt(sides);
     }
 
-    /// Whether the far node's link is slow. It is not while that node may have a vote: elections need short delays.
+    /// Whether the far site's line is slow. It is not while its nodes may have a vote: elections need short delays.
     boolean distant() {
         ClusterImage image = world.images.newest();
-        Node far = image.nodes().get(SiteLayout.FAR_NODE);
-        return far != null
-                && far.farCopy()
+        List<Node> far = farNodes(image);
+        return !far.isEmpty()
+                && far.stream().allMatch(Node::farCopy)
                 && Stream.concat(
                                 Stream.of(image.clusterGroup()),
                                 image.virtualServers().values().stream().map(VirtualServer::replicas))
-                        .allMatch(set ->
-                                set.change().isEmpty() && !set.votingNodes().contains(far.name()));
+                        .allMatch(set -> set.change().isEmpty()
+                                && set.votingNodes().stream().noneMatch(SiteLayout::isFar));
+    }
+
+    private static List<Node> farNodes(ClusterImage image) {
+        return image.nodes().values().stream()
+                .filter(node -> SiteLayout.isFar(node.name()))
+                .toList();
     }
 
     /// The command with a site, if the cluster has a layout.
@@ -93,14 +101,15 @@ final class SiteFaults {
                 return Optional.of(SetSite.of(each.getValue(), node.name()));
             }
         }
-        Node far = image.nodes().get(SiteLayout.FAR_NODE);
-        farAdded |= far != null;
-        if (!farAdded && world.layout.filter(SiteLayout::farCopy).isPresent()) {
-            String name = SiteLayout.FAR_NODE;
-            return Optional.of(
-                    new Command.AddNode(name, name + ".example.org", 7000, 7001, "").inSite(SiteLayout.FAR_SITE, true));
+        List<Node> far = farNodes(image);
+        far.forEach(node -> farAdded.add(node.name()));
+        for (String name : world.layout.map(SiteLayout::farNodes).orElse(List.of())) {
+            if (!farAdded.contains(name)) {
+                return Optional.of(new Command.AddNode(name, name + ".example.org", 7000, 7001, "")
+                        .inSite(SiteLayout.FAR_SITE, far.isEmpty()));
+            }
         }
-        return far == null || far.farCopy() == farCopy
+        return far.stream().allMatch(node -> node.farCopy() == farCopy)
                 ? Optional.empty()
                 : Optional.of(new SetSite(SiteLayout.FAR_SITE, List.of(), List.of(), Optional.of(farCopy)));
     }

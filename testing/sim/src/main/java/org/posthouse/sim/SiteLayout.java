@@ -4,24 +4,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /// Where the machines of a simulated cluster stand. The cluster is formed without sites and told them later.
 ///
 /// @param sites one letter for each of the nodes `n1`, `n2` and so on
 /// @param witness whether there is a witness, in a site of its own
-/// @param farCopy whether the node [#FAR_NODE] joins as a far copy
-record SiteLayout(String sites, boolean witness, boolean farCopy, int virtualServers) {
-    static final String FAR_NODE = "far1";
+/// @param far how many nodes join as a far copy
+record SiteLayout(String sites, boolean witness, int far, int virtualServers) {
     static final String FAR_SITE = "far";
 
     private static final List<SiteLayout> ALL = List.of(
-            new SiteLayout("aabb", true, true, 2),
-            new SiteLayout("ab", true, false, 2),
-            new SiteLayout("aabbc", false, false, 3),
-            new SiteLayout("aaab", true, false, 1),
-            new SiteLayout("aab", false, true, 1),
-            new SiteLayout("aabb", true, false, 4),
-            new SiteLayout("aaa", false, true, 2));
+            new SiteLayout("aabb", true, 2, 2),
+            new SiteLayout("ab", true, 0, 2),
+            new SiteLayout("aabbc", false, 0, 3),
+            new SiteLayout("aaab", true, 0, 1),
+            new SiteLayout("aab", false, 1, 1),
+            new SiteLayout("aabb", true, 0, 4),
+            new SiteLayout("aaa", false, 2, 3));
 
     static int count() {
         return ALL.size();
@@ -31,6 +31,14 @@ record SiteLayout(String sites, boolean witness, boolean farCopy, int virtualSer
     static World.Size size(long seed) {
         SiteLayout layout = ALL.get(Math.floorMod(seed, ALL.size()));
         return new World.Size(layout.sites.length(), layout.virtualServers, layout.witness, 0, Optional.of(layout));
+    }
+
+    List<String> farNodes() {
+        return IntStream.rangeClosed(1, far).mapToObj(k -> FAR_SITE + k).toList();
+    }
+
+    static boolean isFar(String node) {
+        return node.startsWith(FAR_SITE);
     }
 
     /// The site of each of the first nodes.
@@ -47,6 +55,6 @@ record SiteLayout(String sites, boolean witness, boolean farCopy, int virtualSer
 
     @Override
     public String toString() {
-        return "sites " + sites + (farCopy ? " and a far copy" : "");
+        return "sites " + sites + (far > 0 ? " and a far copy on " + String.join(", ", farNodes()) : "");
     }
 }

@@ -35,6 +35,17 @@ final class SiteSpoiler {
             return Optional.of(
                     new Event.ReplicaChangeStarted(started.group(), voter, started.removed(), started.reason()));
         }
+        Node first = image.nodes().get(SiteLayout.FAR_SITE + 1);
+        if (far
+                && world.makes(Mistake.FAR_COPY_ON_ONE_NODE)
+                && first != null
+                && !first.name().equals(added.node())) {
+            Replica copy = new Replica(first.name(), first.newestIncarnation() + 1, added.role());
+            return image.replicas(started.group()).orElseThrow().on(first.name())
+                    ? Optional.empty()
+                    : Optional.of(
+                            new Event.ReplicaChangeStarted(started.group(), copy, started.removed(), started.reason()));
+        }
         boolean forgotten = far
                 ? world.makes(Mistake.FAR_COPY_FORGOTTEN)
                 : world.makes(Mistake.REPLICAS_NOT_SPREAD) && started.reason().contains("spread");

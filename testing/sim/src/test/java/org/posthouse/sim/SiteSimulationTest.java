@@ -45,6 +45,7 @@ class SiteSimulationTest {
             HEIR_BESIDE_OWNER         | HEIR_IN_ANOTHER_SITE       | 4
             FAR_COPY_VOTES            | FAR_COPY_NEVER_COUNTS      | 6
             FAR_COPY_FORGOTTEN        | FAR_COPY_GETS_EVERYTHING   | 6
+            FAR_COPY_ON_ONE_NODE      | FAR_COPY_SPREAD            | 6
             COMMIT_WAITS_FOR_FAR_COPY | FAR_COPY_SLOWS_NOTHING     | 6
             EVERY_SITE_SAID_SURVIVED  | SITE_LOSS_SURVIVED_AS_SAID | 6
             """)

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.posthouse.cluster.Certificates;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.ClusterSettings;
@@ -248,8 +249,38 @@ public sealed interface Event {
     /// @param id of the new cluster: nothing of the old one's is understood by it
     /// @param incarnation under which the node takes part in the cluster group
     /// @param held virtual servers of which it has a replica, and under which incarnation
-    record Recovered(String id, String node, int incarnation, SortedMap<String, Integer> held, String reason)
-            implements Event {}
+    /// @param followers the other nodes of its far site, which stay members, each with what it holds
+    record Recovered(
+            String id,
+            String node,
+            int incarnation,
+            SortedMap<String, Integer> held,
+            String reason,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, SortedMap<String, Integer>> followers)
+            implements Event {
+        public Recovered {
+            followers = followers == null ? new TreeMap<>() : followers;
+        }
+
+        public Recovered(String id, String node, int incarnation, SortedMap<String, Integer> held, String reason) {
+            this(id, node, incarnation, held, reason, new TreeMap<>());
+        }
+
+        /// What each node of the new cluster holds.
+        public SortedMap<String, SortedMap<String, Integer>> byNode() {
+            SortedMap<String, SortedMap<String, Integer>> all = new TreeMap<>(followers);
+            all.put(node, held);
+            return all;
+        }
+
+        private String told() {
+            return "the cluster was recovered on "
+                    + (followers.isEmpty()
+                            ? "node " + node + " alone, with what it holds of " + held.keySet()
+                            : "the nodes " + byNode().keySet())
+                    + "; all other nodes are out: " + reason;
+        }
+    }
 
     /// An operator lets a node take things over, or no more.
     record NodeDutySet(String node, NodeDuty duty) implements Event {}
@@ -487,9 +518,7 @@ public sealed interface Event {
             case FeatureLevelRaised e ->
                 Optional.of("feature level " + e.level() + " (" + ReleaseNames.introducing(e.level())
                         + ") is reached: every node can read it");
-            case Recovered e ->
-                Optional.of("the cluster was recovered on node " + e.node() + " alone, with what it holds of "
-                        + e.held().keySet() + "; all other nodes are out: " + e.reason());
+            case Recovered e -> Optional.of(e.told());
             case NodeDutySet e ->
                 Optional.of("node " + e.node() + " is " + e.duty().text() + ": an operator asked for it");
             case ClusterPropertySet e -> e.told();

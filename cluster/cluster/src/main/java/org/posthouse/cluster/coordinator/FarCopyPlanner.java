@@ -3,7 +3,9 @@ package org.posthouse.cluster.coordinator;
 import java.util.List;
 import java.util.Optional;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.FarCopies;
 import org.posthouse.cluster.Node;
+import org.posthouse.cluster.NodeState;
 import org.posthouse.cluster.Quorum;
 import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.SiteSpread;
@@ -11,8 +13,7 @@ import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
 import org.posthouse.cluster.change.Event;
 
-/// Gives each node of a far copy a replica without a vote of every virtual server. Each gets all of them because a
-/// switch continues with one node alone.
+/// Gives each far site a replica without a vote of every virtual server. [FarCopySpread] chooses the nodes.
 ///
 /// A group changes one replica at a time, and filling a far one may take days. So it comes last, and gives way to a
 /// move or a repair.
@@ -20,15 +21,7 @@ final class FarCopyPlanner {
     private FarCopyPlanner() {}
 
     static void plan(Draft draft) {
-        for (String name : draft.virtualServers()) {
-            VirtualServer server = draft.virtualServer(name);
-            boolean free = server.formed()
-                    && server.shared().isEmpty()
-                    && server.replicas().change().isEmpty();
-            if (free) {
-                fill(draft, server);
-            }
-        }
+        FarCopies.all(draft.image()).forEach(site -> new FarCopySpread(draft, site).plan());
     }
 
     /// Whether a group has something more urgent to change than a far copy.
@@ -59,7 +52,7 @@ final class FarCopyPlanner {
                 Node node = draft.image().nodes().get(copy.node());
                 VirtualServer server = draft.virtualServer(name);
                 if (!copy.votes()
-                        && (!node.farCopy() || !node.stays())
+                        && (!node.farCopy() || (!node.stays() && !handsOver(draft.image(), node)))
                         && server.replicas().change().isEmpty()
                         && Quorum.held(draft.image(), draft.facts, name)) {
                     release(draft, server, node, copy);
@@ -100,23 +93,10 @@ final class FarCopyPlanner {
                 .findFirst();
     }
 
-    private static void fill(Draft draft, VirtualServer server) {
-        for (Node node : draft.image().nodes().values()) {
-            if (!node.farCopy()
-                    || !node.up()
-                    || !node.stays()
-                    || server.replicas().of(node).isPresent()) {
-                continue;
-            }
-            Optional<Replica> lost = server.replicas().replicas().stream()
-                    .filter(replica -> replica.node().equals(node.name()))
-                    .findFirst();
-            if (lost.filter(Replica::votes).isEmpty() && !mustYield(draft, server)) {
-                var copy = new Replica(node.name(), node.newestIncarnation() + 1, Replica.Role.LISTENER);
-                if (ReplicaPlanner.start(draft, server.name(), copy, lost, "site " + node.site() + " is a far copy")) {
-                    return;
-                }
-            }
-        }
+    /// Whether a node that leaves keeps its copies until others of its site have them.
+    private static boolean handsOver(ClusterImage image, Node node) {
+        return node.up()
+                && FarCopies.beside(image, node).stream()
+                        .anyMatch(other -> other.stays() && other.state() != NodeState.LOST);
     }
 }

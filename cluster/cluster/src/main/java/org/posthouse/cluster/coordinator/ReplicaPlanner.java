@@ -222,10 +222,11 @@ public final class ReplicaPlanner {
                 && Quorum.lives(draft.image(), draft.facts, group, old)
                 && draft.image().nodes().get(old.node()).stays()
                 && draft.virtualServer(group).move().isEmpty()
-                && Survival.of(draft.image(), draft.facts, group).survives();
+                && (isFarCopy(group, old)
+                        || Survival.of(draft.image(), draft.facts, group).survives());
     }
 
-    private static String downForLong(String node) {
+    static String downForLong(String node) {
         return "node " + node + " has been down for long";
     }
 

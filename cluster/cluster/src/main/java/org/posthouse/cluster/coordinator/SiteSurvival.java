@@ -167,7 +167,7 @@ public record SiteSurvival(
             int sites = SiteSpread.count(image);
             if (sites == 1) {
                 return image.nodes().values().stream().anyMatch(Node::farCopy)
-                        ? "If it is lost, run 'posthouse site switch' on a node of the far copy."
+                        ? "If it is lost, run 'posthouse site switch' on each node of the far copy."
                         : "Add a node in a second site, and a witness in a third.";
             }
             if (sites == 2) {

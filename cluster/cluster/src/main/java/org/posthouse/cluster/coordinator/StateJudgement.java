@@ -17,6 +17,7 @@ import org.posthouse.cluster.Witness;
 import org.posthouse.cluster.flow.Scanning;
 import org.posthouse.cluster.heartbeat.Facts;
 import org.posthouse.cluster.recovery.ClusterRecovery;
+import org.posthouse.cluster.recovery.SiteSwitch;
 
 /// What state a virtual server is in, by what is known now.
 public record StateJudgement(GroupState state, String reason, SortedMap<String, ResourceState> resources) {
@@ -45,6 +46,10 @@ public record StateJudgement(GroupState state, String reason, SortedMap<String, 
             return new StateJudgement(GroupState.FAILED, ClusterRecovery.NO_REPLICA, none);
         }
         int living = Quorum.living(image, facts, server.name(), voters);
+        Optional<String> switching = SiteSwitch.whyClosed(image, server);
+        if (switching.isPresent()) {
+            return new StateJudgement(GroupState.FAILED, switching.get(), none);
+        }
         if (server.shared().isEmpty() && living < Quorum.needed(voters.size())) {
             return new StateJudgement(
                     GroupState.FAILED,

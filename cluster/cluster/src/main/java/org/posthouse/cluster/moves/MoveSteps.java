@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.FarCopies;
 import org.posthouse.cluster.Node;
 
 /// What the owner of a move's source does next. It may be replaced at any step: every step can be repeated, and a new
@@ -75,8 +76,8 @@ public final class MoveSteps {
         boolean copied = image.virtualServers().get(move.to()).shared().isEmpty();
         return move.forced() || !copied || image.featureLevel() < ClusterImage.ACCIDENTS_LEVEL
                 ? List.of()
-                : image.nodes().values().stream()
-                        .filter(node -> node.farCopy() && node.stays())
+                : FarCopies.all(image).stream()
+                        .flatMap(far -> far.sources(image.virtualServers().get(move.to())).stream())
                         .map(Node::name)
                         .toList();
     }

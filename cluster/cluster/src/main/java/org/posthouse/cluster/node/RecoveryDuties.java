@@ -52,8 +52,8 @@ final class RecoveryDuties {
 
     private static Optional<Duty> renewal(ClusterImage image, Local local, String group) {
         LocalGroup state = local.groups().get(group);
-        Optional<RecoveredGroups.Source> source =
-                RecoveredGroups.source(image, group).filter(found -> found != RecoveredGroups.Source.STOPPED_NODE);
+        Optional<RecoveredGroups.Source> source = RecoveredGroups.source(image, group)
+                .filter(found -> found == RecoveredGroups.Source.SURVIVOR || found == RecoveredGroups.Source.NOTHING);
         var set = image.replicas(group).orElseThrow();
         Optional<Replica> own = set.of(local.node(), local.incarnation(), false)
                 .filter(replica -> set.voters().size() == 1 && replica.votes())

@@ -1,14 +1,17 @@
 package org.posthouse.cluster.recovery;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.GroupState;
 import org.posthouse.cluster.Node;
 import org.posthouse.cluster.NodeDuty;
+import org.posthouse.cluster.NodeState;
 import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.ReplicaSet;
 import org.posthouse.cluster.Room;
@@ -19,7 +22,8 @@ import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.RegistryUpdated;
 
-/// A cluster that has lost its majority for good goes on with one node alone (`cluster recover`).
+/// A cluster that has lost its majority for good goes on with one node alone (`cluster recover`), or with the nodes
+/// of a far copy ([SiteSwitch]).
 ///
 /// What the lost nodes decided after this image cannot be known: they may have counted versions on, so the new image's
 /// version is far above any of theirs, and what compares versions takes the new one for newer.
@@ -44,6 +48,13 @@ public final class ClusterRecovery {
     /// @throws IllegalArgumentException if the cluster was never created, does not know the node, or has no such
     ///     virtual server
     public static Change plan(ClusterImage image, Event.Recovered recovered, long now) {
+        return plan(image, recovered, List.of(), now);
+    }
+
+    /// The same with followers.
+    ///
+    /// @param absent those that are not waited for
+    public static Change plan(ClusterImage image, Event.Recovered recovered, List<String> absent, long now) {
         if (!image.created()) {
             throw new IllegalArgumentException("the cluster was never formed");
         }
@@ -69,7 +80,15 @@ public final class ClusterRecovery {
             events.addAll(roomForAll(image));
         }
         events.add(recovered);
-        if (image.virtualServers().size() > 1 && !recovered.held().isEmpty()) {
+        absent.forEach(node -> events.add(new Event.NodeWrittenOff(node)));
+        if (!recovered.followers().isEmpty()) {
+            events.add(new RegistryUpdated(
+                    recovered.byNode().values().stream()
+                            .flatMap(held -> held.keySet().stream())
+                            .map(group -> RecoveredGroups.add(group, RecoveredGroups.Source.FAR_COPY))
+                            .toList(),
+                    ""));
+        } else if (image.virtualServers().size() > 1 && !recovered.held().isEmpty()) {
             events.add(new RegistryUpdated(
                     recovered.held().keySet().stream()
                             .map(group -> RecoveredGroups.add(group, RecoveredGroups.Source.STOPPED_NODE))
@@ -93,32 +112,29 @@ public final class ClusterRecovery {
     }
 
     public static ClusterImage apply(ClusterImage image, Event.Recovered e, long at) {
-        Node node = image.nodes().get(e.node());
-        int newest = Math.max(node.newestIncarnation(), e.incarnation());
-        for (int held : e.held().values()) {
-            newest = Math.max(newest, held);
-        }
-        node = node.incarnations(node.incarnation(), newest, e.incarnation())
-                .on(NodeDuty.ACTIVE)
-                .inSite(node.site(), false);
         SortedMap<String, Node> nodes = new TreeMap<>();
-        nodes.put(node.name(), node);
+        SortedMap<String, Replica> holders = new TreeMap<>();
+        e.byNode().forEach((name, held) -> {
+            nodes.put(name, member(image.nodes().get(name), held.values(), e, at));
+            held.forEach((server, as) -> holders.put(server, new Replica(name, as, Replica.Role.VOTER)));
+        });
         SortedMap<String, VirtualServer> servers = new TreeMap<>();
         List<VirtualServer> owned = new ArrayList<>();
         for (VirtualServer server : image.virtualServers().values()) {
-            VirtualServer alone = replicas(image, server, e);
+            Optional<Replica> holder = Optional.ofNullable(holders.get(server.name()));
+            String node = holder.map(Replica::node).orElse(e.node());
+            VirtualServer alone = replicas(image, server, nodes.keySet(), holder);
             // A server whose first `Open` this image has not seen is not planned for: it stays with the node, which
-            // opens it
-            // once there is room.
+            // opens it once there is room.
             boolean room = !alone.formed() || Room.among(owned, alone);
-            boolean has = alone.replicas().on(e.node()) || alone.shared().isPresent();
-            boolean owner = has && alone.allows(e.node()) && room;
+            boolean has = alone.replicas().on(node) || alone.shared().isPresent();
+            boolean owner = has && alone.allows(node) && room;
             var permission = new VirtualServer.Permission(
-                    owner ? e.node() : "",
+                    owner ? node : "",
                     Optional.empty(),
                     image.version() + VERSION_LEAP + 1,
                     at,
-                    "the cluster was recovered on " + e.node() + " alone");
+                    "the cluster was recovered on " + node + (e.followers().isEmpty() ? " alone" : " and others"));
             alone = alone.permitted(permission);
             servers.put(server.name(), alone);
             if (owner) {
@@ -136,12 +152,23 @@ public final class ClusterRecovery {
                 image.directory(),
                 image.history(),
                 image.answers(),
-                image.certificates().of(e.node()),
+                image.certificates().of(nodes.keySet()),
                 image.names(),
                 image.settings(),
                 image.frontEnds(),
                 image.mailFlow(),
                 image.registry());
+    }
+
+    /// Several nodes are paused: their disks were chosen for one copy of the mail, and would be filled with three.
+    private static Node member(Node before, Collection<Integer> held, Event.Recovered e, long at) {
+        boolean first = before.name().equals(e.node());
+        int seat = first ? e.incarnation() : 0;
+        int newest = held.stream().reduce(Math.max(before.newestIncarnation(), seat), Math::max);
+        Node node = before.incarnations(before.incarnation(), newest, seat)
+                .on(e.followers().isEmpty() ? NodeDuty.ACTIVE : NodeDuty.PAUSED)
+                .inSite(before.site(), false);
+        return first ? node : node.in(NodeState.DOWN, at, "it has yet to follow the switch");
     }
 
     private static ReplicaSet only(String node, int incarnation) {
@@ -150,17 +177,17 @@ public final class ClusterRecovery {
 
     /// A virtual server that was formed counts as formed further on, with or without a replica: it is never made anew
     /// empty.
-    private static VirtualServer replicas(ClusterImage image, VirtualServer server, Event.Recovered e) {
+    private static VirtualServer replicas(
+            ClusterImage image, VirtualServer server, Set<String> members, Optional<Replica> holder) {
         VirtualServer alone = server.move(Optional.empty());
         for (String other : image.nodes().keySet()) {
-            alone = other.equals(e.node()) ? alone : alone.without(other);
+            alone = members.contains(other) ? alone : alone.without(other);
         }
         if (alone.shared().isPresent()) {
             return alone.state(GroupState.PENDING, "the cluster was recovered", new TreeMap<>());
         }
-        Integer incarnation = e.held().get(server.name());
-        return incarnation != null
-                ? alone.replicas(only(e.node(), incarnation))
+        return holder.isPresent()
+                ? alone.replicas(new ReplicaSet(List.of(holder.get()), Optional.empty()))
                         .state(GroupState.PENDING, "the cluster was recovered", new TreeMap<>())
                 : alone.replicas(new ReplicaSet(List.of(), Optional.empty()))
                         .state(GroupState.FAILED, NO_REPLICA, new TreeMap<>());

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.GroupState;
 import org.posthouse.cluster.Node;
+import org.posthouse.cluster.NodeDuty;
 import org.posthouse.cluster.Quorum;
 import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.ReplicaSet;
@@ -15,9 +16,11 @@ import org.posthouse.cluster.Room;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
 import org.posthouse.cluster.change.Decision;
+import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.GroupRecovered;
 import org.posthouse.cluster.change.RecoverGroup;
 import org.posthouse.cluster.change.RegistryUpdated;
+import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.heartbeat.Facts;
 
 /// One virtual server that has lost its majority goes on with one replica, while the cluster runs.
@@ -75,6 +78,7 @@ public final class GroupRecovery {
                         .filter(each -> each.up() && each.takes() && server.allows(each.name()))
                         .map(Node::name)
                         .min(Comparator.comparing(name -> !Room.on(image, name, server)))
+                        .or(() -> pausedBySwitch(image, server))
                 : survivors.stream()
                         .map(Replica::node)
                         .filter(command.survivor()::equals)
@@ -86,7 +90,26 @@ public final class GroupRecovery {
                             : "node " + command.survivor() + " is down or has no replica of " + server.name());
         }
         var event = new GroupRecovered(server.name(), node.get(), empty);
-        return Decision.decided(event, event.told().orElseThrow());
+        String told = event.told().orElseThrow();
+        return empty && !image.nodes().get(node.get()).takes()
+                ? new Decision(
+                        List.of(
+                                event,
+                                new Event.Permitted(
+                                        server.name(), node.get(), Optional.empty(), "it was recovered there")),
+                        Reply.done(told))
+                : Decision.decided(event, told);
+    }
+
+    /// A [SiteSwitch] pauses all nodes. If one had to be resumed for a missing virtual server, it would get all mail.
+    private static Optional<String> pausedBySwitch(ClusterImage image, VirtualServer server) {
+        boolean missed = SiteSwitch.includes(image, server.name())
+                || server.replicas().voters().isEmpty();
+        return image.nodes().values().stream()
+                .filter(node -> missed && node.up() && node.duty() == NodeDuty.PAUSED && !node.farCopy())
+                .map(Node::name)
+                .filter(name -> server.allows(name) && Room.on(image, name, server))
+                .min(Comparator.comparing(name -> image.ownedBy(name).size()));
     }
 
     public static ClusterImage apply(ClusterImage before, GroupRecovered event, long version, long at) {

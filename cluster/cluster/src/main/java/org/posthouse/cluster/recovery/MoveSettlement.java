@@ -72,7 +72,8 @@ public final class MoveSettlement {
         if (unheard || open.filter(found -> !concernsRecovered(found)).isPresent()) {
             return;
         }
-        Optional<String> newest = newest(copies, home, move);
+        Optional<String> newest = newest(copies, home, move)
+                .map(found -> inService(copies, home, found).orElse(found));
         Optional<String> place = newest.or(() -> home.flatMap(present -> emptyHome(copies, present, move)));
         if (place.isPresent()) {
             point(scope, place.get(), copies.get(place.get()), home);
@@ -118,6 +119,18 @@ public final class MoveSettlement {
         return meant.map(first -> holders.stream()
                 .filter(group -> copies.get(group).sameMail(copies.get(first)))
                 .reduce(first, (best, other) -> copies.get(other).compareAge(copies.get(best)) > 0 ? other : best));
+    }
+
+    /// A node that follows a switch late may bring a newer copy than the one that went into service. That one has
+    /// accepted mail since, so it stays.
+    private Optional<String> inService(Map<String, MailCopy> copies, Optional<String> home, String newest) {
+        return copies.keySet().stream()
+                .filter(group -> SiteSwitch.includes(image, newest)
+                        && !RecoveredGroups.all(image).contains(group)
+                        && home.orElse(group).equals(group)
+                        && copies.get(group).state() == State.HERE
+                        && copies.get(group).sameMail(copies.get(newest)))
+                .findFirst();
     }
 
     /// Where a user goes on whose mail no store holds. A partial copy is not given up for that if it can be helped.

@@ -19,7 +19,11 @@ public final class RecoveredGroups {
         /// The node of the one voter makes it from the replica that it has.
         SURVIVOR,
         /// That node makes an empty one.
-        NOTHING
+        NOTHING,
+        /// `site switch` makes it on one of several nodes ([SiteSwitch]).
+        FAR_COPY,
+        /// The same, once its moves are settled. It waits for the other groups.
+        FAR_COPY_SETTLED
     }
 
     /// Empty unless the group is being recovered.
@@ -33,6 +37,17 @@ public final class RecoveredGroups {
 
     public static UpdateRegistry.Write add(String group, Source source) {
         return UpdateRegistry.Write.put(TABLE, group, source.name());
+    }
+
+    public static boolean settled(ClusterImage image, String group) {
+        return source(image, group).equals(Optional.of(Source.FAR_COPY_SETTLED));
+    }
+
+    /// The write that follows the settlement of a group's moves.
+    public static UpdateRegistry.Write settle(ClusterImage image, String group) {
+        return SiteSwitch.includes(image, group)
+                ? add(group, Source.FAR_COPY_SETTLED).ifUnchanged(image.registry())
+                : remove(image, group);
     }
 
     /// The write is refused if the group was recovered once more since this image.

@@ -22,6 +22,7 @@ public record UnsettledMail(ClusterImage image) {
     private boolean mayHold(String group, Predicate<String> owners) {
         // After `cluster recover`, the image itself may have missed a move.
         if (RecoveredGroups.source(image, group).orElseThrow() == RecoveredGroups.Source.STOPPED_NODE
+                || SiteSwitch.awaits(image, group)
                 || !exists(group)) {
             return true;
         }

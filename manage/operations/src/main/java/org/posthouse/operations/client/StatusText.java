@@ -256,7 +256,7 @@ public final class StatusText {
                     site.survivesLoss() ? "yes" : "no",
                     String.join(", ", machines));
             site.problems().forEach(problem -> table.note(problem.reason() + ". " + problem.remedy()));
-            site.copies().forEach(copy -> table.note(copy.virtualServer() + " on " + copy.node() + ": " + copy.text()));
+            site.copies().forEach(copy -> table.note(copy.title() + ": " + copy.text()));
         }
         return table.within(COLUMNS);
     }

@@ -41,13 +41,21 @@ public final class SiteTroubles {
             }
             List<SiteStatus.CopyStatus> behind = site.copies().stream()
                     .filter(copy -> copy.lagSeconds() > LAG_SECONDS_MAX
-                            || List.of("missing", "filling").contains(copy.state()))
+                            || copy.state().equals("missing")
+                            || (copy.state().equals("filling") && !followed(site, copy)))
                     .toList();
             if (!behind.isEmpty()) {
                 all.add(behind(site.name(), behind));
             }
         }
         return all;
+    }
+
+    /// Whether a copy that is being filled has a whole one beside it.
+    private static boolean followed(SiteStatus site, SiteStatus.CopyStatus filling) {
+        return site.copies().stream()
+                .anyMatch(copy -> copy.virtualServer().equals(filling.virtualServer())
+                        && copy.state().equals("following"));
     }
 
     private static Trouble notSurvived(SiteStatus site) {
@@ -72,7 +80,7 @@ public final class SiteTroubles {
                 WARNING,
                 "The far copy " + site + " is not up to date: "
                         + copies.stream()
-                                .map(copy -> copy.virtualServer() + " on " + copy.node() + ", " + copy.text())
+                                .map(copy -> copy.title() + ", " + copy.text())
                                 .collect(Collectors.joining("; ")),
                 0,
                 "Users notice nothing. A switch to it now would lose what it lacks.",

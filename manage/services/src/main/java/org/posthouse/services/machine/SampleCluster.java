@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -141,9 +142,9 @@ public record SampleCluster(
     }
 
     /// The same under another id with one node only, which has survived the others.
-    public SampleCluster recovered(UUID successor, String survivor) {
+    public SampleCluster recovered(UUID successor, Collection<String> survivors) {
         List<String> out = new ArrayList<>(evicted);
-        nodeNames().stream().filter(node -> !node.equals(survivor)).forEach(out::add);
+        nodeNames().stream().filter(node -> !survivors.contains(node)).forEach(out::add);
         return new SampleCluster(
                 name, successor, createdMillis, basePort, nodes, virtualServers, frontEnds, users, out, witnesses);
     }
