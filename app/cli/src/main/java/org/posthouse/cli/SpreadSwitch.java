@@ -210,7 +210,8 @@ record SpreadSwitch(FarCopySwitch own, FarNeighbours others, List<String> withou
         }
         steps.addAll(own.publishing());
         steps.add("Each virtual server has one replica, and the nodes are paused so that their disks do not fill."
-                + " Add machines, or if there is room for three replicas, run for each: posthouse node resume NAME");
+                + "\n     Add machines, or if there is room for three replicas, run for each:"
+                + " posthouse node resume NAME");
         return self() + " has switched, and " + own.site() + " is an ordinary site. Next:\n"
                 + FarCopySwitch.numbered(steps) + Recovering.warning(lostNodes());
     }

@@ -245,6 +245,7 @@ class SiteCommandTest {
         assertThat(posthouse(0, "n4", "site switch --yes")).contains("n4 has switched");
         up("n4");
         assertThat(deliver("n4", "n4", 2)).isGreaterThan(lostUid);
+        Wait.until("the advice", () -> running.get("n2").status().toString().contains("all nodes are paused"));
         assertThat(running.get("n2").image().nodes().keySet())
                 .containsExactly("n2", "n3", "n4")
                 .allMatch(node -> heldBy(node).size() == 1);

@@ -308,7 +308,7 @@ class InterruptedMoveTest {
         var late = RecoveredGroups.add("vs2", RecoveredGroups.Source.FAR_COPY);
         ClusterImage image = decided(images.getFirst(), UpdateRegistry.of("", late));
         Function<Long, MailCopy> copy =
-                age -> new MailCopy(MailCopy.State.HERE, age, false, false, new TreeMap<>(Map.of(1L, age)), List.of());
+                age -> new MailCopy(MailCopy.State.HERE, age, true, false, new TreeMap<>(Map.of(1L, age)), List.of());
 
         MoveSettlement settlement = new MoveSettlement(image);
         settlement.settle(scope, new TreeMap<>(Map.of("vs1", copy.apply(1L), "vs2", copy.apply(9L))));

@@ -42,14 +42,13 @@ public record StateJudgement(GroupState state, String reason, SortedMap<String, 
             return new StateJudgement(GroupState.OFFLINE, why(image, server, none, now), none);
         }
         List<Replica> voters = server.replicas().voters();
-        if (voters.isEmpty() && server.shared().isEmpty()) {
-            return new StateJudgement(GroupState.FAILED, ClusterRecovery.NO_REPLICA, none);
+        Optional<String> recovered = voters.isEmpty() && server.shared().isEmpty()
+                ? Optional.of(ClusterRecovery.NO_REPLICA)
+                : SiteSwitch.whyClosed(image, server);
+        if (recovered.isPresent()) {
+            return new StateJudgement(GroupState.FAILED, recovered.get(), none);
         }
         int living = Quorum.living(image, facts, server.name(), voters);
-        Optional<String> switching = SiteSwitch.whyClosed(image, server);
-        if (switching.isPresent()) {
-            return new StateJudgement(GroupState.FAILED, switching.get(), none);
-        }
         if (server.shared().isEmpty() && living < Quorum.needed(voters.size())) {
             return new StateJudgement(
                     GroupState.FAILED,

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Node;
+import org.posthouse.cluster.NodeDuty;
 import org.posthouse.cluster.NodeState;
 import org.posthouse.cluster.Quorum;
 import org.posthouse.cluster.Replica;
@@ -31,6 +32,9 @@ public record Survival(boolean survives, String reason) {
             return no("it is not open on its owner " + owner);
         }
         Optional<String> heir = server.permission().heir();
+        if (heir.isEmpty() && allPaused(image)) {
+            return no("it has no heir: all nodes are paused; 'posthouse node resume' lets one take replicas");
+        }
         if (heir.isEmpty()) {
             boolean room = image.nodes().values().stream()
                     .anyMatch(other -> other.up()
@@ -211,6 +215,12 @@ public record Survival(boolean survives, String reason) {
         return facts.membership(group, replica.node(), replica.incarnation())
                 .filter(membership -> !membership.failed())
                 .isPresent();
+    }
+
+    /// As after the switch to a far copy of several nodes.
+    private static boolean allPaused(ClusterImage image) {
+        return image.nodes().size() > 1
+                && image.nodes().values().stream().allMatch(node -> node.duty() == NodeDuty.PAUSED);
     }
 
     private static Survival no(String reason) {
