@@ -26,6 +26,12 @@ public interface Background {
     /// Starts work that computes for long or blocks on files, and so must not take a carrier thread from sessions.
     void startHeavy(String name, Runnable work);
 
+    /// The pause for a loop that polls at this period: at most the period. Loops that use it wake together, which costs
+    /// a fraction of waking one by one.
+    default Duration untilPoll(Duration period) {
+        return period;
+    }
+
     /// Waits until a future is done, or for a time at most. The default looks every 10 ms.
     default void await(CompletableFuture<?> event, Duration most) {
         long begun = nanos();

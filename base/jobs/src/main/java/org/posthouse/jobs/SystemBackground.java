@@ -4,12 +4,20 @@ import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /// The JVM's own threads and monotonic clock.
 final class SystemBackground implements Background {
     static final Background INSTANCE = new SystemBackground();
+
+    private static final String IDLE = "background-worker";
+
+    /// Each replica's housekeeping takes a thread every second, and starting one costs more than an idle round.
+    private final Executor heavy = Executors.newCachedThreadPool(
+            Thread.ofPlatform().daemon().name(IDLE).factory());
 
     @Override
     public long nanos() {
@@ -51,6 +59,15 @@ final class SystemBackground implements Background {
 
     @Override
     public void startHeavy(String name, Runnable work) {
-        Thread.ofPlatform().daemon().name(name).start(work);
+        heavy.execute(() -> {
+            Thread.currentThread().setName(name);
+            work.run();
+            Thread.currentThread().setName(IDLE);
+        });
+    }
+
+    @Override
+    public Duration untilPoll(Duration period) {
+        return period.minusNanos(Math.floorMod(nanos(), period.toNanos()));
     }
 }

@@ -128,7 +128,8 @@ final class Scheduler implements AutoCloseable {
     private void repeat(String name, Supplier<Duration> step) {
         background.start(name + "-" + virtualServer, () -> {
             for (CompletableFuture<Void> woken = wakeup.get(); !closed; woken = wakeup.get()) {
-                background.await(woken, step.get());
+                Duration pause = step.get();
+                background.await(woken, pause.compareTo(TICK) < 0 ? pause : background.untilPoll(pause));
             }
         });
     }

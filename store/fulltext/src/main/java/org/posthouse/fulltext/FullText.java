@@ -290,7 +290,7 @@ public final class FullText implements AutoCloseable {
                     rest(startDelay);
                     keep();
                 }
-                rest(TRY_AGAIN_AFTER);
+                rest(background.untilPoll(TRY_AGAIN_AFTER));
             } catch (StoreException e) {
                 LOG.debug("{}: {} indexing deferred, store unavailable: {}", name, subject, e.getMessage());
                 rest(TRY_AGAIN_AFTER);
@@ -380,7 +380,7 @@ public final class FullText implements AutoCloseable {
             }
             boolean due = background.nanos() - commitNanos >= 0;
             if (!nudged && !due) {
-                park(TRY_AGAIN_AFTER);
+                park(background.untilPoll(TRY_AGAIN_AFTER));
                 continue;
             }
             working = true;

@@ -74,7 +74,7 @@ public final class SilenceWatch {
     private long lookIfDue(HostedGroup group) {
         long now = System.nanoTime();
         long left = (due.getOrDefault(group, now) - now) / 1_000_000;
-        if (left <= 0) {
+        if (left < LOOK_MILLIS_MAX) { // Early: a leader that was heard meanwhile then costs no wake-up of its own.
             left = look(group);
             due.put(group, now + left * 1_000_000);
         }

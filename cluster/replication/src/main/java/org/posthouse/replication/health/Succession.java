@@ -48,6 +48,10 @@ public final class Succession {
     private final Membership membership;
     private final RaftLimits limits;
     private final AtomicBoolean asking = new AtomicBoolean();
+    private volatile Verdict verdict;
+
+    /// Whether this member follows that leader among those members. Asked several times a second.
+    private record Verdict(RaftPeerId leader, List<Member> members, boolean succeeds) {}
 
     public Succession(
             GroupName group,
@@ -73,9 +77,19 @@ public final class Succession {
         if (leader == null || !leader.equals(division.getInfo().getLeaderId())) {
             return false;
         }
-        MemberId lost = RaftIds.member(leader);
-        return voters().stream()
-                .filter(member -> !member.id().equals(lost))
+        List<Member> members = membership.members();
+        Verdict known = verdict;
+        if (known == null || !known.leader().equals(leader) || !known.members().equals(members)) {
+            known = new Verdict(leader, members, isFirst(members, RaftIds.member(leader)));
+            verdict = known;
+        }
+        return known.succeeds();
+    }
+
+    private boolean isFirst(List<Member> members, MemberId lost) {
+        return members.stream()
+                .filter(member ->
+                        member.role() == Member.Role.VOTER && !member.id().equals(lost))
                 .min(Comparator.comparing(Member::priority).reversed().thenComparing(Member::id))
                 .filter(first -> first.id().equals(self))
                 .isPresent();
