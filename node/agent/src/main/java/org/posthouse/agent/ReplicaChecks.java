@@ -2,6 +2,7 @@ package org.posthouse.agent;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,7 @@ final class ReplicaChecks implements AutoCloseable {
     private final Forks forks;
     private final NudgedLoop loop = new NudgedLoop("replica-checks", ROUND_MILLIS, this::round);
     private final Set<String> undecided = new HashSet<>();
+    private final Map<String, DigestComparison> comparisons = new HashMap<>();
     private long rounds;
 
     record Comparison(String group, MemberId from, MemberId to) {}
@@ -111,12 +113,15 @@ final class ReplicaChecks implements AutoCloseable {
 
     private DigestVerdict compare(HostedServer server, GroupMember member, StorageGroup group) throws IOException {
         List<MemberId> voters = server.voters();
-        List<Digest> own = group.digests();
-        List<List<Digest>> others = voters.stream()
+        // A peer that was rolled back has a new link.
+        List<?> peers = voters.stream()
+                .map(voter -> Map.entry(voter, links.link("node:" + voter.node())))
+                .toList();
+        DigestComparison comparison = comparisons.computeIfAbsent(server.name(), _ -> new DigestComparison());
+        return comparison.round(group.digests(), peers, voters.size(), () -> voters.stream()
                 .filter(voter -> !voter.equals(member.self()))
                 .map(voter -> ask(server.name(), member.self(), voter))
-                .toList();
-        return DigestVerdict.of(own, others, voters.size());
+                .toList());
     }
 
     private void follow(DigestVerdict verdict, HostedServer server, GroupMember member) throws IOException {
