@@ -518,9 +518,7 @@ public record ClusterImage(
     public SortedMap<String, VirtualServer> ownedBy(String node) {
         SortedMap<String, VirtualServer> owned = new TreeMap<>();
         for (VirtualServer server : virtualServers.values()) {
-            boolean moving =
-                    server.move().filter(move -> move.target().equals(node)).isPresent();
-            if (server.permission().owner().equals(node) || moving) {
+            if (Room.isTaken(node, server)) {
                 owned.put(server.name(), server);
             }
         }

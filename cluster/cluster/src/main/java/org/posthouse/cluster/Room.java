@@ -10,7 +10,22 @@ public final class Room {
 
     /// Whether the node has room by what the image says it owns.
     public static boolean on(ClusterImage image, String node, VirtualServer wanted) {
-        return among(image.ownedBy(node).values(), wanted);
+        // The coordinator asks this of each virtual server at each tick, so nothing is collected.
+        int count = 1;
+        int limit = wanted.policy().room().limit();
+        for (VirtualServer server : image.virtualServers().values()) {
+            if (isTaken(node, server) && !server.name().equals(wanted.name())) {
+                count++;
+                limit = Math.min(limit, server.policy().room().limit());
+            }
+        }
+        return count <= limit;
+    }
+
+    /// Whether the node owns the virtual server, or is the target of its move.
+    static boolean isTaken(String node, VirtualServer server) {
+        return server.permission().owner().equals(node)
+                || (server.move().isPresent() && server.move().get().target().equals(node));
     }
 
     /// Whether the virtual server has room beside others (itself not counted).
