@@ -392,6 +392,10 @@ public final class HostedGroup implements GroupMember, GroupMachine.Events {
 
     // ---- looked after by the host
 
+    Optional<StartingMember> starting() {
+        return Optional.ofNullable(running).map(now -> new StartingMember(now, stuck));
+    }
+
     void tick() {
         Keeper now = keeper;
         if (now != null && !closed) {

@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,9 +26,14 @@ final class PeerLocations extends NameResolverProvider {
     /// gRPC has one registry for the process, so each endpoint takes a scheme of its own.
     private static final AtomicInteger ENDPOINTS = new AtomicInteger();
 
+    /// Channels are named like members, counting down from an incarnation that no member reaches.
+    private static final int FIRST_CHANNEL = 999_999_999;
+
     private final String scheme = "posthouse" + ENDPOINTS.incrementAndGet();
     private final Map<RaftPeerId, Place> configured = new ConcurrentHashMap<>();
     private final Map<String, Place> located = new ConcurrentHashMap<>(); // by node
+    private final Map<Map.Entry<String, Place>, RaftPeerId> channels = new HashMap<>(); // by node and place; under this
+    private final Map<RaftPeerId, RaftPeerId> channelOf = new ConcurrentHashMap<>();
 
     /// @param port 0 for that of the configuration
     private record Place(String host, int port) {}
@@ -48,6 +54,22 @@ final class PeerLocations extends NameResolverProvider {
                 .build();
     }
 
+    /// Gives the peer the channel that its node's members at that address share.
+    ///
+    /// @param endpoint is told of the channel, as of a peer
+    synchronized void share(RaftPeer peer, RaftPeer.Add endpoint) {
+        String node = RaftIds.member(peer.getId()).node();
+        RaftPeerId channel = channels.computeIfAbsent(
+                Map.entry(node, place(peer)), _ -> RaftIds.peer(new MemberId(node, FIRST_CHANNEL - channels.size())));
+        endpoint.addRaftPeers(byId(RaftPeer.newBuilder(peer).setId(channel).build()));
+        channelOf.put(peer.getId(), channel);
+    }
+
+    /// The id of a peer's channel: its own, unless it shares one.
+    RaftPeerId channel(RaftPeerId peer) {
+        return channelOf.getOrDefault(peer, peer);
+    }
+
     private static Place place(RaftPeer peer) {
         String address = peer.getAddress();
         int colon = address.lastIndexOf(':');
@@ -57,7 +79,7 @@ final class PeerLocations extends NameResolverProvider {
     /// Notes where a node is.
     ///
     /// @param port 0 for that of the configuration
-    /// @return its members whose connections lead elsewhere
+    /// @return its channels, if they lead elsewhere
     synchronized List<RaftPeerId> locate(String node, String host, int port) {
         List<RaftPeerId> members = configured.keySet().stream()
                 .filter(id -> RaftIds.member(id).node().equals(node))

@@ -18,7 +18,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.util.ExitUtils;
+import org.posthouse.replication.health.FirstElections;
 import org.posthouse.replication.health.LeaderWatchdog;
+import org.posthouse.replication.health.RunQueue;
 import org.posthouse.replication.health.SilenceWatch;
 import org.posthouse.replication.health.Succession;
 import org.posthouse.replication.snapshot.LogRetention;
@@ -33,8 +35,13 @@ public final class RatisHost implements ReplicationHost {
     private static final long TICK_MILLIS = 250;
     /// The one member of a group that has no other, whichever process opens it.
     private static final MemberId ALONE = new MemberId("alone", 1);
+    private static final GroupName CLUSTER = new GroupName("cluster");
+
     private static final long TIDY_MILLIS = 5_000;
     private static final long GREET_AFTER_MILLIS = 250;
+
+    /// So many first elections are not staggered.
+    private static final int FEW_ELECTIONS = 6;
 
     private final Settings settings;
     private final SharedRpc rpc;
@@ -42,12 +49,17 @@ public final class RatisHost implements ReplicationHost {
     private final LeaderWatchdog watchdog;
     private final SilenceWatch silence;
     private final PeerPorts ports;
+    private final FirstElections elections;
     private final Map<GroupName, HostedGroup> groups = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
     private RatisHost(Settings settings) throws IOException {
         this.settings = settings;
         rpc = SharedRpc.start(settings);
+        elections = new FirstElections(
+                FEW_ELECTIONS,
+                this::electionGap,
+                settings.limits().electionMax().multipliedBy(3));
         timer = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("replication-timer").factory());
         var _ = timer.scheduleWithFixedDelay(
@@ -132,6 +144,7 @@ public final class RatisHost implements ReplicationHost {
     private GroupMember begin(
             GroupName group, GroupFolder.Identity identity, ReplicatedState replica, GroupListener listener)
             throws IOException {
+        requireMemory(group);
         return begin(group, folder(group), identity, replica, listener);
     }
 
@@ -151,6 +164,7 @@ public final class RatisHost implements ReplicationHost {
             Durable.deleteTree(folder.path());
             make(folder, identity);
             hosted.startEmpty();
+            stagger(hosted);
             return hosted;
         } catch (IOException | RuntimeException e) {
             abandon(group, hosted);
@@ -171,6 +185,7 @@ public final class RatisHost implements ReplicationHost {
         if (folder.state() == GroupFolder.State.ABSENT) {
             throw new IOException("group " + group + " has no folder here: " + folder.path());
         }
+        requireMemory(group);
         Recovery.finishRenewal(folder);
         try {
             return reopen(group, folder, replica, listener);
@@ -200,6 +215,7 @@ public final class RatisHost implements ReplicationHost {
             } else {
                 hosted.startFromFolder();
             }
+            stagger(hosted);
             folder.write(identity, GroupFolder.State.MADE);
             return hosted;
         } catch (IOException | RuntimeException e) {
@@ -231,6 +247,23 @@ public final class RatisHost implements ReplicationHost {
         }
     }
 
+    @Override
+    public Optional<String> lacksMemory(GroupName group) {
+        long others = groups.values().stream()
+                .filter(other -> !other.isClosed()
+                        && !other.group().equals(group)
+                        && !other.group().equals(CLUSTER))
+                .count();
+        return group.equals(CLUSTER) ? Optional.empty() : LogBuffers.refusal(others + 1, LogBuffers::directBytesMax);
+    }
+
+    private void requireMemory(GroupName group) throws IOException {
+        Optional<String> refusal = lacksMemory(group);
+        if (refusal.isPresent()) {
+            throw new IOException(refusal.get());
+        }
+    }
+
     private HostedGroup claim(
             GroupName group,
             GroupFolder folder,
@@ -249,6 +282,21 @@ public final class RatisHost implements ReplicationHost {
             throw new IOException("this host is closed");
         }
         return hosted;
+    }
+
+    private Duration electionGap() {
+        int processors = RunQueue.crowded() ? 1 : Runtime.getRuntime().availableProcessors();
+        return settings.limits().electionMax().multipliedBy(2).dividedBy(processors);
+    }
+
+    /// All others may need the cluster group, so that waits for none.
+    private void stagger(HostedGroup hosted) {
+        hosted.starting()
+                .filter(member -> !hosted.group().equals(CLUSTER) && member.needsVotes(hosted.self()))
+                .ifPresent(member -> {
+                    elections.add(member);
+                    elections.watch(settings.limits().electionMin().dividedBy(4));
+                });
     }
 
     private void abandon(GroupName group, HostedGroup hosted) {

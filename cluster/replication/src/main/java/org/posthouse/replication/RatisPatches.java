@@ -7,11 +7,19 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.AwaitForSignal;
+import org.apache.ratis.util.JvmPauseMonitor;
+import org.apache.ratis.util.PeerProxyMap;
+import org.apache.ratis.util.Timestamp;
+import org.posthouse.replication.idle.ReplyExecutor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +37,10 @@ final class RatisPatches {
     enum Patch {
         WAKEUP("some writes will take up to 100 ms longer"),
         CHECKSUM("writing the log will use more CPU"),
+        CHANNELS("each virtual server may have connections of its own, and many will start slowly"),
+        PAUSE_MONITOR("each replica will have one more thread"),
+        REPLIES("idle replicas will use more CPU"),
+        ELECTION_TIMER("replicas that wait for their first election will use more CPU"),
         LISTENER_TIMER("a new replica may deadlock when it becomes a voter; if so, kill and restart its node");
 
         private final String consequence;
@@ -49,7 +61,7 @@ final class RatisPatches {
         this.opener = opener;
     }
 
-    /// Installs a [Wakeup] in the applying thread, and checks early that [#stopTimer] will work.
+    /// Patches a running server, and checks early that [#stopTimer] and [#resetElectionTimer] will work.
     void serverStarted(RaftServer.Division division) {
         attempt(Patch.LISTENER_TIMER, this::stopMethod);
         attempt(Patch.WAKEUP, () -> {
@@ -58,6 +70,35 @@ final class RatisPatches {
             field(updater, "awaitForSignal").set(updater, new Wakeup(APPLIER_POLL));
             before.signal();
         });
+        // It wakes twice a second, and RatisProperties leaves it nothing to do.
+        attempt(Patch.PAUSE_MONITOR, () -> ((JvmPauseMonitor) read(division.getRaftServer(), "pauseMonitor")).stop());
+        attempt(Patch.REPLIES, () -> {
+            Field executor = field(division, "serverExecutor");
+            executor.set(division, new ReplyExecutor((ExecutorService) executor.get(division)));
+        });
+        attempt(Patch.ELECTION_TIMER, () -> followerState(division));
+    }
+
+    /// Installs [SharedChannels] in an endpoint that knows no peer yet.
+    ///
+    /// @return whether it was done
+    boolean shareChannels(PeerProxyMap<?> proxies, UnaryOperator<RaftPeerId> channel) {
+        attempt(Patch.CHANNELS, () -> field(proxies, "peers").set(proxies, new SharedChannels<>(channel)));
+        return !failed.contains(Patch.CHANNELS);
+    }
+
+    /// Makes a follower's election timeout begin again. Takes no lock.
+    void resetElectionTimer(RaftServer.Division division) {
+        attempt(Patch.ELECTION_TIMER, () -> {
+            Object follower = followerState(division);
+            if (follower != null) {
+                field(follower, "lastRpcTime").set(follower, Timestamp.currentTime());
+            }
+        });
+    }
+
+    private Object followerState(RaftServer.Division division) throws ReflectiveOperationException {
+        return ((AtomicReference<?>) read(division, "role", "followerState")).get();
     }
 
     /// Installs a [LogChecksum] in the open log file. Call it on the log's writer thread, between entries.

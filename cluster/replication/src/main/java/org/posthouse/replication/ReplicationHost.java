@@ -52,6 +52,11 @@ public interface ReplicationHost extends AutoCloseable {
     /// Whether this process has a folder for the group.
     boolean has(GroupName group);
 
+    /// Why this process has no memory to open the group beside the others; empty if it has.
+    default Optional<String> lacksMemory(GroupName group) {
+        return Optional.empty();
+    }
+
     /// The membership, if it is open.
     Optional<GroupMember> member(GroupName group);
 

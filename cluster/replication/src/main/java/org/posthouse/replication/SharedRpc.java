@@ -100,6 +100,7 @@ public final class SharedRpc implements ServerFactory {
     private final Optional<PeerGuard> guard;
     private final HeartbeatBatcher batcher;
     private final GrpcServicesImpl grpc;
+    private final boolean sharesChannels;
     private final Duration silentAfter;
     private final String node;
 
@@ -123,6 +124,7 @@ public final class SharedRpc implements ServerFactory {
                 RatisProperties.ofEndpoint(settings.limits(), settings.host(), settings.port()),
                 this);
         grpc = (GrpcServicesImpl) new GrpcFactory(parameters).newRaftServerRpc(router);
+        sharesChannels = RatisPatches.current.shareChannels(grpc.getProxies(), locations::channel);
     }
 
     /// Opens the endpoint.
@@ -205,8 +207,8 @@ public final class SharedRpc implements ServerFactory {
     ///
     /// @param pause at most one new connection in this time
     void reconnect(RaftPeerId peer, Duration pause) {
-        if (claim(reconnected, peer, pause)) {
-            greeted.remove(peer);
+        if (claim(reconnected, locations.channel(peer), pause)) {
+            greeted.remove(locations.channel(peer));
             // Ending the old channel may take seconds.
             Thread.ofVirtual().name("reconnect-" + peer).start(() -> grpc.getProxies()
                     .resetProxy(peer));
@@ -215,7 +217,7 @@ public final class SharedRpc implements ServerFactory {
 
     /// The same for a peer that one group does not hear, unless it has just answered another.
     void reconnectSilent(RaftPeerId peer, Duration pause) {
-        Long last = answered.get(peer);
+        Long last = answered.get(locations.channel(peer));
         if (last == null || System.nanoTime() - last > ALIVE_WITHIN.toNanos()) {
             reconnect(peer, pause);
         }
@@ -223,7 +225,7 @@ public final class SharedRpc implements ServerFactory {
 
     /// Whether the caller is to greet a peer now. All groups share the connection, so one greeting is enough.
     public boolean claimGreeting(RaftPeerId peer) {
-        return claim(greeted, peer, GREET_AGAIN);
+        return claim(greeted, locations.channel(peer), GREET_AGAIN);
     }
 
     /// Asks for no vote, in no group: so a connection to this peer is made, and kept. Blocks for a second at most.
@@ -352,6 +354,9 @@ public final class SharedRpc implements ServerFactory {
         private volatile Said last;
         private volatile Runnable onShorter = () -> {};
 
+        /// Until when ([System#nanoTime]) it asks for no pre-vote; see [StartingMember].
+        volatile long heldUntil = System.nanoTime();
+
         /// See [BacklogWatch#admits].
         public volatile Function<AppendEntriesRequestProto, BacklogWindow.Admission> admission =
                 _ -> BacklogWindow.Admission.ACCEPT;
@@ -425,13 +430,20 @@ public final class SharedRpc implements ServerFactory {
 
         @Override
         public void addRaftPeers(Collection<RaftPeer> peers) {
-            grpc.addRaftPeers(peers.stream().map(rpc.locations::byId).toList());
+            if (rpc.sharesChannels) {
+                peers.forEach(peer -> rpc.locations.share(peer, grpc));
+            } else {
+                grpc.addRaftPeers(peers.stream().map(rpc.locations::byId).toList());
+            }
         }
 
         /// A leader that was lost without a word is not waited for as others are. A candidate of a lower priority
         /// would give it its whole timeout twice.
         @Override
         public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
+            if (request.getPreVote() && heard.heldUntil - System.nanoTime() > 0) {
+                throw new IOException("not its turn to stand"); // That makes a candidate a follower again.
+            }
             rpc.admit(request.getServerRequest(), request.getServerRequest().getReplyId(), !request.getPreVote());
             RaftPeerId peer = RaftPeerId.valueOf(request.getServerRequest().getReplyId());
             OptionalLong silent = heard.silentNanos(peer);
@@ -467,7 +479,7 @@ public final class SharedRpc implements ServerFactory {
             long asked = System.nanoTime();
             try {
                 RequestVoteReplyProto reply = grpc.requestVote(request);
-                rpc.answered.put(peer, System.nanoTime());
+                rpc.answered.put(rpc.locations.channel(peer), System.nanoTime());
                 return reply;
             } catch (StatusRuntimeException e) {
                 switch (e.getStatus().getCode()) {

@@ -4,14 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.InaccessibleObjectException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.apache.ratis.util.AwaitForSignal;
 import org.apache.ratis.util.PureJavaCrc32C;
+import org.apache.ratis.util.Timestamp;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.posthouse.replication.TestCluster.Node;
+import org.posthouse.replication.idle.ReplyExecutor;
 import org.posthouse.testkit.Wait;
 
 @Isolated
@@ -33,7 +38,23 @@ class RatisPatchesTest {
             Node node = cluster.leader();
             node.propose("a");
             assertUses(node, LogChecksum.class, Wakeup.class);
+            assertThat(real.read(node.division(), "serverExecutor")).isInstanceOf(ReplyExecutor.class);
+            assertThat((AtomicReference<?>) real.read(node.division().getRaftServer(), "pauseMonitor", "threadRef"))
+                    .hasNullValue();
             assertThat(real.failed).isEmpty();
+        }
+    }
+
+    @Test
+    void theElectionTimerCanBeReset() throws Exception {
+        try (TestCluster cluster = new TestCluster(folder)) {
+            cluster.limits = TestCluster.LIMITS.withElection(Duration.ofHours(1), Duration.ofHours(2));
+            Node node = cluster.add("n1");
+            node.form(List.of(node.voter()));
+            Object timer = ((AtomicReference<?>) real.read(node.division(), "role", "followerState")).get();
+            Timestamp before = (Timestamp) real.read(timer, "lastRpcTime");
+            real.resetElectionTimer(node.division());
+            assertThat((Timestamp) real.read(timer, "lastRpcTime")).isGreaterThan(before);
         }
     }
 

@@ -26,9 +26,18 @@ public final class Stuck {
 
     private long restartedAt = System.nanoTime() - RESTART_AGAIN_MAX.toNanos();
     private int restarts;
+    private volatile long excusedAt = restartedAt;
+
+    /// The member was kept from standing on purpose, so its silence until now does not count.
+    public void excuse() {
+        excusedAt = System.nanoTime();
+    }
 
     /// Why the member's server should be restarted now, if it should: more rarely each time. For one thread.
     public Optional<String> restartDue(RaftServer.Division division, MemberId self, Duration electionMax) {
+        if (System.nanoTime() - excusedAt < electionMax.toNanos() * FOLLOWER_TIMEOUTS) {
+            return Optional.empty();
+        }
         Optional<String> how = look(division, self, electionMax);
         long since = System.nanoTime() - restartedAt;
         if (how.isEmpty()) {

@@ -78,6 +78,10 @@ public final class BatchReceiver implements StreamObserver<byte[]> {
 
     @Override
     public void onNext(byte[] batch) {
+        ReplyExecutor.inBatch(() -> take(batch));
+    }
+
+    private void take(byte[] batch) {
         if (!Arrays.equals(batch, lastBatch)) {
             heartbeats = decode(batch);
             lastBatch = batch;
