@@ -27,12 +27,15 @@ import org.slf4j.LoggerFactory;
 final class Duties implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Duties.class);
 
+    /// More than there can be groups, so that an `Open` never waits for others' slow duties.
+    private static final int THREADS_MAX = 1024;
+
     private final Runnable followImage;
     private final Supplier<NodeView> view;
     private final DutyWorker worker;
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
             0,
-            256,
+            THREADS_MAX,
             10,
             TimeUnit.SECONDS,
             new SynchronousQueue<>(),

@@ -42,6 +42,10 @@ public final class Heartbeats implements AutoCloseable {
             LinkServices::nodes);
 
     private static final int GROUPS_PER_PAUSE = 3;
+
+    /// With the interval, well within [Facts#JUST_HEARD_MILLIS].
+    private static final int PAUSES_MAX = 20;
+
     private static final Logger LOG = LoggerFactory.getLogger(Heartbeats.class);
     private static final long BETWEEN_NUDGES_NANOS = TimeUnit.MILLISECONDS.toNanos(HeartbeatExchange.BETWEEN_MILLIS);
 
@@ -105,7 +109,7 @@ public final class Heartbeats implements AutoCloseable {
         locked(() -> exchange.beat(heartbeat, image.get(), leader, millis())).ifPresent(this::send);
         // Every node parses all groups at each change, so large heartbeats are spaced further apart.
         LockSupport.parkNanos(
-                BETWEEN_NUDGES_NANOS * Math.max(1, heartbeat.groups().size() / GROUPS_PER_PAUSE));
+                BETWEEN_NUDGES_NANOS * Math.clamp(heartbeat.groups().size() / GROUPS_PER_PAUSE, 1, PAUSES_MAX));
     }
 
     private void send(HeartbeatExchange.Send send) {

@@ -13,6 +13,7 @@ import org.posthouse.cluster.ResourceType;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
 import org.posthouse.feature.ServiceContext;
+import org.posthouse.replication.GroupName;
 
 /// The virtual servers that this node has heard of.
 final class HostedServers {
@@ -28,6 +29,11 @@ final class HostedServers {
 
     String node() {
         return around.node();
+    }
+
+    /// Why there is no memory for a replica of that one; empty if there is.
+    Optional<String> lacksMemory(String name) {
+        return around.host().lacksMemory(new GroupName(name));
     }
 
     Collection<HostedServer> all() {

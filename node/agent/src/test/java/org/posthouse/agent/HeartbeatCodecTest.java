@@ -4,14 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.posthouse.cluster.OpenEpoch;
+import org.posthouse.cluster.ResourceState;
 import org.posthouse.cluster.heartbeat.Facts;
 import org.posthouse.cluster.heartbeat.LeaseWord;
+import org.posthouse.cluster.heartbeat.Reach;
+import org.posthouse.cluster.heartbeat.Seat;
 
 class HeartbeatCodecTest {
     private final HeartbeatCodec reader = new HeartbeatCodec();
@@ -51,5 +57,32 @@ class HeartbeatCodecTest {
         assertThat(reader.read(next).groups()).isSameAs(first.groups());
         assertThatThrownBy(() -> reader.read(Arrays.copyOf(next, next.length - 1)))
                 .isInstanceOf(IOException.class);
+    }
+
+    @Test
+    void theMostGroupsWithTheLongestNamesFitANotice() throws IOException {
+        Random random = new Random(1);
+        SortedMap<String, Facts.Membership> groups = new TreeMap<>();
+        SortedMap<String, SortedMap<String, Boolean>> entries = new TreeMap<>();
+        SortedMap<String, ResourceState> resources = new TreeMap<>();
+        List.of("storage", "smtp", "imap", "pop3", "news", "sieve", "webmail", "transport", "attendant")
+                .forEach(name -> resources.put(name, ResourceState.ONLINE));
+        while (groups.size() < 257) {
+            String name = new BigInteger(325, random).toString(36);
+            long index = random.nextLong(1L << 40);
+            List<Seat> seats = random.ints(3, 1, 40)
+                    .mapToObj(n -> new Seat("n" + n, n, true, 1))
+                    .toList();
+            var epoch = Optional.of(new OpenEpoch(1, index / 2));
+            groups.put(
+                    name, new Facts.Membership(1, true, epoch, index / 999, index, index, seats, false, resources, 0));
+            entries.put(name, new TreeMap<>());
+            seats.forEach(seat -> entries.get(name).put(seat.node(), true));
+        }
+        var heartbeat = new Facts.Heartbeat("n1", 1, 7, 1, groups, 28, new LeaseWord(1, Facts.open(groups)))
+                .reaching(Optional.of(new Reach(new TreeMap<>(), new TreeMap<>(), entries)));
+        byte[] sent = new HeartbeatCodec().write(heartbeat);
+        assertThat(sent.length).isLessThan(60_000);
+        assertThat(reader.read(sent)).isEqualTo(heartbeat);
     }
 }

@@ -34,7 +34,12 @@ import org.posthouse.cluster.moves.MailMoves;
 /// heartbeats and routes are. Members are told apart by incarnations, epochs by [VirtualServer#generation].
 final class GroupCreation {
     /// Each node has a Raft server for each replica that it holds.
-    static final int GROUPS_MAX = 64;
+    private static final int GROUPS_MAX = 256;
+
+    /// Below this level nodes cannot compress their heartbeats, which more groups would make too long.
+    private static final int LEVEL = 28;
+
+    private static final int EARLIER_GROUPS_MAX = 64;
 
     private static final int USERS_NAMED = 3;
 
@@ -47,9 +52,8 @@ final class GroupCreation {
         String name = command.planned().name();
         VirtualServer bare = bare(command);
         FirstPlan.PlannedServer planned = Scanning.withInherited(image, command.planned());
-        Optional<String> wrong = image.virtualServers().size() >= GROUPS_MAX
-                ? Optional.of("a cluster has " + GROUPS_MAX + " virtual servers at most")
-                : wrongName(image, name).or(() -> wrongResources(image, bare, planned));
+        Optional<String> wrong =
+                full(image).or(() -> wrongName(image, name)).or(() -> wrongResources(image, bare, planned));
         if (wrong.isPresent()) {
             return Decision.refused(wrong.get());
         }
@@ -72,6 +76,16 @@ final class GroupCreation {
         return unfit.isPresent()
                 ? Decision.refused(unfit.get())
                 : created(image, place(image, server, owner.get(), wanted));
+    }
+
+    /// Why the cluster can have no more virtual servers; empty if it can.
+    static Optional<String> full(ClusterImage image) {
+        boolean upgraded = image.featureLevel() >= LEVEL;
+        int most = upgraded ? GROUPS_MAX : EARLIER_GROUPS_MAX;
+        return image.virtualServers().size() < most
+                ? Optional.empty()
+                : Optional.of("a cluster has " + most + " virtual servers at most"
+                        + (upgraded ? "" : " until its upgrade is finished"));
     }
 
     /// A virtual server of nothing but its name and policy.

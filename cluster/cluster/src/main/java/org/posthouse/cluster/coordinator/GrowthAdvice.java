@@ -71,7 +71,7 @@ public final class GrowthAdvice {
         }
         int servers = image.virtualServers().size();
         if (idle.size() == 1 // One node is kept free as the heir.
-                || servers == GroupCreation.GROUPS_MAX
+                || GroupCreation.full(image).isPresent()
                 || image.directory().users().size() < LOPSIDED * servers
                 || image.virtualServers().values().stream()
                         .anyMatch(server -> server.shared().isPresent())) {

@@ -20,7 +20,7 @@ public sealed interface DutyEffect {
     /// Look for the files of the replica; fails if they are gone.
     record FindReplica(String group) implements DutyEffect {}
 
-    /// Make a test write; fails if the disk takes nothing.
+    /// Make a test write; fails if the disk takes nothing, or if there is no memory for the replica.
     record CheckDisk(String group) implements DutyEffect {}
 
     /// Close the replica and open its files again; fails if it is not in service then.

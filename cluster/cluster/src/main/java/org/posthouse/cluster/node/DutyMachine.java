@@ -238,11 +238,11 @@ public final class DutyMachine {
             return then(new DutyEffect.Reopen(name));
         }
 
-        /// A replica that cannot be opened because the disk takes nothing is not lost, and has not used up its try.
+        /// A replica that cannot be opened for lack of disk or memory is not lost, and has not used up its try.
         private Optional<DutyEffect> diskFails(String reason, long now) {
             reopened = false;
             pausedUntil = now + DISK_AGAIN_MILLIS;
-            return logOnce(true, "no replica can run here, the disk is not writable: " + reason);
+            return logOnce(true, "no replica can run here, " + reason);
         }
 
         private Optional<DutyEffect> reportLost(NodeView node) {

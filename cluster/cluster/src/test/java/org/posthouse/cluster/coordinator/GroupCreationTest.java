@@ -361,4 +361,16 @@ class GroupCreationTest extends ModelStories {
         cluster.accepted(new Command.RenameResource("vs1", "mail", "mail"));
         assertThat(cluster.image.version()).isEqualTo(version);
     }
+
+    @Test
+    void thereAre256AtMostAnd64BeforeTheUpgrade() {
+        begin(4, 1);
+        RoomPolicy room = new RoomPolicy(1000);
+        for (int count = 2; count <= 256; count++) {
+            ClusterImage earlier = cluster.image.with(new Event.FeatureLevelRaised(27), cluster.image.version(), 0);
+            assertThat(GroupCreation.full(earlier).isPresent()).isEqualTo(count > 64);
+            cluster.accepted(create("vs" + count, room, Optional.empty()));
+        }
+        cluster.refused(create("vs257", room, Optional.empty()), "a cluster has 256 virtual servers at most");
+    }
 }
