@@ -27,6 +27,7 @@ final class SampleProcesses {
             "-XX:+UseG1GC",
             "-XX:+UnlockExperimentalVMOptions",
             "-XX:G1MaxNewSizePercent=15",
+            "-XX:MaxGCPauseMillis=50",
             "-XX:G1HeapRegionSize=1m",
             "-XX:ParallelGCThreads=2",
             "-XX:ConcGCThreads=1");

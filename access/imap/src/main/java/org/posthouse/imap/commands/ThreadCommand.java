@@ -41,6 +41,9 @@ record ThreadCommand(boolean byUid) implements ImapCommand {
     /// Of an id that a message refers to, which also has a text and two entries in tables.
     private static final int REFERENCE_BYTES = 320;
 
+    /// Counted so that a user's connections take turns, and do not each fill the heap with the same ids.
+    private static final long REFERENCE_STEPS = 150;
+
     private static final String COLUMN = "THREAD";
 
     @Override
@@ -69,6 +72,8 @@ record ThreadCommand(boolean byUid) implements ImapCommand {
         Budget.hold(found.count() * NODE_BYTES);
         List<ThreadedMessage> messages = messages(session, found);
         if (references) {
+            messages.forEach(
+                    each -> Budget.count(REFERENCE_STEPS * each.references().size()));
             Set<String> ids = new HashSet<>();
             messages.forEach(each -> each.references().forEach(id -> Budget.hold(ids.add(id) ? REFERENCE_BYTES : 0)));
         }
@@ -127,6 +132,7 @@ record ThreadCommand(boolean byUid) implements ImapCommand {
     private static ThreadedMessage message(MessageRow row, Headers headers, Map<String, String> texts) {
         BaseSubject subject = BaseSubject.of(headers.first("Subject"));
         List<String> references = MessageIds.all(headers.first("References"));
+        Budget.count(REFERENCE_STEPS * references.size());
         if (references.isEmpty()) {
             String answered = MessageIds.first(headers.first("In-Reply-To"));
             references = answered == null ? List.of() : List.of(answered);

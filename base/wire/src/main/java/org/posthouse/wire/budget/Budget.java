@@ -232,6 +232,7 @@ public final class Budget {
                     rivals * SLICE_STEPS * STEP_NANOS,
                     paced ? pass.pace(Math.max(more, SLICE_STEPS) * PACED_STEP_NANOS + lateNanos) : 0);
             if (pause > 0) {
+                RequestGate.beforeWaiting();
                 long due = System.nanoTime() + pause;
                 LockSupport.parkNanos(pause);
                 lateNanos = Math.max(0, System.nanoTime() - due);

@@ -82,6 +82,12 @@ public final class RequestGate {
         this.freeHeap = freeHeap;
     }
 
+    static void beforeWaiting() {
+        if (BEFORE_WAITING.isBound()) {
+            BEFORE_WAITING.get().run();
+        }
+    }
+
     public CostLedger costs() {
         return costs;
     }
@@ -255,9 +261,7 @@ public final class RequestGate {
                         throw new BudgetException(
                                 Reason.BUSY, "too many large requests are in progress, try again later");
                     }
-                    if (BEFORE_WAITING.isBound()) {
-                        BEFORE_WAITING.get().run();
-                    }
+                    beforeWaiting();
                     long wait = Math.min(patienceNanos, POLL_NANOS);
                     patienceNanos -= wait - changed.awaitNanos(wait);
                 }
