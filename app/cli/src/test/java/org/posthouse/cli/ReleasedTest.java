@@ -139,7 +139,15 @@ class ReleasedTest extends ReleasedFixture {
 
     /// Samples of `write --all`, with their feature levels.
     @ParameterizedTest
-    @CsvSource({"48b1261b, 22", "d0f1b3e9, 23", "510e3655, 24", "e4e38c6d, 25", "b6f98411, 26", "5b8911ec, 27"})
+    @CsvSource({
+        "48b1261b, 22",
+        "d0f1b3e9, 23",
+        "510e3655, 24",
+        "e4e38c6d, 25",
+        "b6f98411, 26",
+        "5b8911ec, 27",
+        "c7989283, 28"
+    })
     void aFullSampleOpensInPlaceAndContinuesItsBackup(String commit, int level) throws Exception {
         ClusterFolder folder = unpack(commit);
         FormatHold.write(folder.process("n1"), level);
