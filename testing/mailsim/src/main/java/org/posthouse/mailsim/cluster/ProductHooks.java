@@ -39,6 +39,7 @@ public final class ProductHooks {
             "jmap.index.EmailIndex",
             "jmap.index.EmailIndexes",
             "jmap.index.ModSeqs",
+            "jobs.SystemBackground",
             "link.ReceiveWindow",
             "mailstore.Housekeeping",
             "mailstore.derived.AccountRows",
