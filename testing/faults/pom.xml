@@ -119,5 +119,28 @@
         </plugins>
       </build>
     </profile>
+    <profile>
+      <!-- The slow campaigns get a JVM of their own: with the others they can last as long as one that hangs. -->
+      <id>slow-campaigns</id>
+      <activation><property><name>posthouse.campaigns</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <configuration><excludedGroups>slow</excludedGroups></configuration>
+              </execution>
+              <execution>
+                <id>slow-campaigns</id>
+                <goals><goal>test</goal></goals>
+                <configuration><groups>slow</groups></configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>

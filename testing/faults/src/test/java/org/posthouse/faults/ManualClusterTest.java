@@ -23,6 +23,7 @@ import org.posthouse.testkit.Wait;
 
 /// The manual's commands work on a sample cluster, each typed as soon as the one before has returned.
 @Tag("cluster")
+@Tag("slow")
 @EnabledIfSystemProperty(
         named = "posthouse.campaigns",
         matches = "true|\\d*0",

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Short forms of more campaigns, each on a cluster of its own: half an hour together.
 /// `-Dposthouse.campaigns=true` runs all of them, and a number picks two, as CI does for each commit.
 @Tag("cluster")
+@Tag("slow")
 @ResourceLock(value = ShortForm.INTERFACES, mode = ResourceAccessMode.READ, target = ResourceLockTarget.CHILDREN)
 class MoreCampaignsClusterTest {
     private static final String CHOICE = System.getProperty("posthouse.campaigns", "");
