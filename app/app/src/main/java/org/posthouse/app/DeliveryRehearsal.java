@@ -27,7 +27,7 @@ import org.posthouse.wire.TrustedClock;
 
 /// The part of the [WarmUp] that delivers mail, without a Sieve script and with one. Nothing leaves the scratch store.
 final class DeliveryRehearsal {
-    /// By default the JVM compiles a method after 200 calls.
+    /// The JVM compiles a method after 200 calls.
     private static final int MESSAGES = 260;
 
     private static final int WITHOUT_SCRIPT = 200;
