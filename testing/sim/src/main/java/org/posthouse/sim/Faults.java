@@ -263,8 +263,9 @@ final class Faults {
         }
     }
 
+    /// Does nothing after [#stopMending]: an earlier partition's timer must not end a check's own fault.
     void heal() {
-        if (!world.network.whole()) {
+        if (mending && !world.network.whole()) {
             world.story.tell(() -> "*** the network is whole again");
             world.network.heal();
         }
