@@ -42,7 +42,7 @@ const refusal = (status, cause) => new Refusal(cause ? {type: 'dav', status, det
  */
 export async function dav(method, url, body, more) {
   const reads = READING.includes(method);
-  // X-Requested-With has the front end leave out the challenge that would open the browser's password box.
+  // X-Requested-With has the server leave out the challenge that would open the browser's password box.
   const headers = {'Content-Type': 'application/xml; charset=utf-8', 'X-Requested-With': 'XMLHttpRequest', ...more};
   const answer = await exchange(url, {method, headers, body, cache: 'no-store'}, {reads, patient: !reads});
   if (answer.status < 300) return answer;

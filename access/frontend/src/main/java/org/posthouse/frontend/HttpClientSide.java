@@ -278,8 +278,7 @@ final class HttpClientSide {
         }
         HttpResponse head = new BasicHttpResponse(refusal.status());
         if (refusal.status() == 401) {
-            boolean davClient = isDav() && !request.containsHeader(WebCredentials.REQUESTED_WITH);
-            WebCredentials.challenges(request.containsHeader(WebCredentials.FETCH_SITE), davClient)
+            WebCredentials.challenges(request::containsHeader, isDav())
                     .forEach(challenge -> head.addHeader("WWW-Authenticate", challenge));
         } else if (refusal.status() == 426) {
             head.setHeader("Sec-WebSocket-Version", WebSocket.VERSION);

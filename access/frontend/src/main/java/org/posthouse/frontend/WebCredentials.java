@@ -6,6 +6,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.posthouse.login.Sasl.Credentials;
 import org.posthouse.login.Secret;
@@ -81,8 +82,9 @@ public sealed interface WebCredentials {
 
     /// For `WWW-Authenticate`. Offered Basic, a browser would put its own password box over the webmail.
     /// Thunderbird's DAV requests look like a browser's.
-    static List<String> challenges(boolean browser, boolean dav) {
+    static List<String> challenges(Predicate<String> hasHeader, boolean dav) {
+        boolean browser = hasHeader.test(FETCH_SITE) && (!dav || hasHeader.test(REQUESTED_WITH));
         String bearer = "Bearer realm=\"mail\"";
-        return browser && !dav ? List.of(bearer) : List.of("Basic realm=\"mail\", charset=\"UTF-8\"", bearer);
+        return browser ? List.of(bearer) : List.of("Basic realm=\"mail\", charset=\"UTF-8\"", bearer);
     }
 }

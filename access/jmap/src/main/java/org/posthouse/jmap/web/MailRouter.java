@@ -132,7 +132,8 @@ public final class MailRouter {
             response.header(HeaderNames.RETRY_AFTER, Problem.RETRY_AFTER_SECONDS);
         }
         if (problem.status() == 401) {
-            WebCredentials.challenges(request.headers().contains(OwnerLogins.FETCH_SITE), DavRoute.serves(request))
+            WebCredentials.challenges(
+                            name -> request.headers().contains(HeaderNames.create(name)), DavRoute.serves(request))
                     .forEach(challenge -> response.headers().add(HeaderNames.WWW_AUTHENTICATE, challenge));
         }
         // Webmail may ask for a mail's frame just as the mail or the session goes.

@@ -30,7 +30,7 @@ final class OwnerLogins {
     /// The status that has a front end look for the user's owner again.
     static final int NOT_HERE = 421;
 
-    static final HeaderName FETCH_SITE = HeaderNames.create(WebCredentials.FETCH_SITE);
+    private static final HeaderName FETCH_SITE = HeaderNames.create(WebCredentials.FETCH_SITE);
 
     private final WebmailSignIn sessions;
 

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.posthouse.http.WebSession;
 import org.posthouse.testkit.DavAnswer;
 import org.posthouse.testkit.DavClient;
 import org.posthouse.testkit.DavTexts;
@@ -37,6 +38,20 @@ class DavHttpTest {
                 .dav("PROPFIND", calendar, "");
         assertThat(refused.statusCode()).isEqualTo(401);
         assertThat(refused.headers().allValues("WWW-Authenticate")).noneMatch(each -> each.startsWith("Basic"));
+    }
+
+    @Test
+    void webmailIsNotAskedForAPasswordWhenOnlyTheOwnerKnowsThatItsSessionEnded() throws IOException {
+        WebClient browser = client.only("Cookie", WEB.signIn(client.user()), "Sec-Fetch-Site", "same-origin")
+                .with("X-Requested-With", "XMLHttpRequest");
+        assertThat(browser.dav("PROPFIND", calendar, "").statusCode()).isEqualTo(207);
+        var sessions = WebSession.of(WEB.cluster.image(), WEB.cluster.user(client.user()), System.currentTimeMillis());
+        WEB.cluster.run(WebSession.end(sessions, sessions.getFirst().id()));
+
+        var refused = browser.dav("PROPFIND", calendar, "");
+
+        assertThat(refused.statusCode()).isEqualTo(401);
+        assertThat(refused.headers().allValues("WWW-Authenticate")).containsExactly("Bearer realm=\"mail\"");
     }
 
     @Test

@@ -116,11 +116,14 @@ class SettingsClusterTest {
         var old = tab.page().context().cookies();
         var answer =
                 held.getFirst().fetch(new Route.FetchOptions().setHeaders(Map.of("Sec-Fetch-Site", "same-origin")));
+        assertThat(answer.status()).as(answer.text()).isEqualTo(204);
         var renewed = tab.page().context().cookies();
         tab.page().context().addCookies(old);
-        tab.page().evaluate("document.dispatchEvent(new Event('visibilitychange'))");
+        Object asking =
+                tab.page().evaluate("setInterval(() => document.dispatchEvent(new Event('visibilitychange')), 500)");
         tab.page().waitForCondition(() ->
                 (boolean) tab.page().evaluate("navigator.locks.query().then(all => all.pending.length > 0)"));
+        tab.page().evaluate("id => clearInterval(id)", asking);
         tab.page().context().addCookies(renewed);
         held.getFirst().fulfill(new Route.FulfillOptions().setResponse(answer));
         tab.sees("Your password is changed.");
