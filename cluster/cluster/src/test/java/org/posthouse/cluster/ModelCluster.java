@@ -34,6 +34,8 @@ public final class ModelCluster {
     final TreeSet<String> broken = new TreeSet<>();
     /// Connections that nodes report as failing: `n1>n2 replication`, `n1>n2 link`.
     final TreeSet<String> blocked = new TreeSet<>();
+    /// Nodes that run, but whose heartbeats nobody hears.
+    final TreeSet<String> silent = new TreeSet<>();
     /// Which shared folders cannot be taken over where: `vs3@n2`.
     final TreeSet<String> unmounted = new TreeSet<>();
     /// Shared folders that can be taken over, but not opened.
@@ -170,6 +172,7 @@ public final class ModelCluster {
         for (ModelNode node : living) {
             node.heartbeats
                     .beat(heartbeat(node), node.known, coordinator, now)
+                    .filter(_ -> !silent.contains(node.name))
                     .ifPresent(send -> sent.add(send.heartbeat()));
         }
         living.forEach(node -> sent.forEach(heartbeat -> node.heartbeats.heard(heartbeat, now)));

@@ -257,6 +257,22 @@ class RebootStoriesTest extends ModelStories {
     }
 
     @Test
+    void aShortSilenceOfTheStandInCausesNoCopy() {
+        sample();
+        takeAway("n1", Way.KILLED);
+        ModelGroup group = cluster.groups.get("vs1");
+        group.still = true;
+        cluster.start("n1", false);
+        steps(SECOND);
+        cluster.silent.add("n4");
+        withoutCopy("n4 is silent", 3 * SECOND);
+
+        cluster.silent.clear();
+        group.still = false;
+        withoutCopy("safe", 15 * SECOND, this::safe);
+    }
+
+    @Test
     void aSecondLossIsTakenOverByAHandBackAndNotByACopy() {
         sample();
         takeAway("n1", Way.KILLED);

@@ -101,8 +101,8 @@ final class HandBackPlanner {
                 .filter(other -> Displaced.of(draft.image(), other.name()).isEmpty())
                 .toList();
         return !node.equals(server.permission().owner())
-                && draft.image().nodes().get(node).takes()
                 && isHolder(draft, server, node)
+                && draft.image().nodes().get(node).takes()
                 && !Room.on(draft.image(), node, server)
                 && Room.among(staying, server);
     }
@@ -148,7 +148,10 @@ final class HandBackPlanner {
                 continue;
             }
             Node node = draft.image().nodes().get(each.node());
-            if (other.move().isPresent()) {
+            if (!OwnerPlanner.ownerAble(draft.image(), draft.facts, other)) {
+                Node standIn = draft.image().nodes().get(other.permission().owner());
+                waits |= !urgent && standIn != null && Absences.isExpected(draft, server, standIn);
+            } else if (other.move().isPresent()) {
                 waits |= other.move().get().target().equals(node.name());
             } else if (isReady(draft, each, urgent)) {
                 draft.add(new Event.MoveStarted(
@@ -171,7 +174,6 @@ final class HandBackPlanner {
                 && server.failoversCounted(draft.now).isEmpty()
                 && !server.permission().owner().equals(node)
                 && !SharedPlanner.givenUp(server)
-                && OwnerPlanner.ownerAble(draft.image(), draft.facts, server)
                 && isHolder(draft, server, node)
                 && Room.on(draft.image(), node, server);
     }
