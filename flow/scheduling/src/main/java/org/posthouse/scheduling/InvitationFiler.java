@@ -100,7 +100,7 @@ public final class InvitationFiler {
             CalendarItems.requireKnownZones(calendar, Set::of);
             String complete = calendar.text();
             return new Incoming(
-                    Meeting.parse(complete, people::identity),
+                    Meeting.of(calendar, people::identity),
                     complete,
                     new ItipSender(author, people.proven(author), true),
                     true);

@@ -100,6 +100,9 @@ public final class RequestGate {
         if (Budget.inRequest()) {
             return request.run();
         }
+        if (computing.containsKey(who.party())) {
+            Turnstile.pass(); // A burst of requests would fill the carriers' queue before any of them is charged.
+        }
         Pass pass = new Pass(who.party(), abandoned);
         Budget budget = new Budget(pass, Budget.STEPS_MAX, abandoned);
         try {

@@ -20,8 +20,8 @@ import org.posthouse.mail.TransferDecoder;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.NewBody;
-import org.posthouse.wire.Computing;
 import org.posthouse.wire.budget.Budget;
+import org.posthouse.wire.budget.Turnstile;
 
 /// Finds the [CalendarPart] of a message.
 final class CalendarFinder {
@@ -114,7 +114,7 @@ final class CalendarFinder {
             byte[] buffer = new byte[64 << 10];
             for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
                 sink.write(buffer, 0, length);
-                Computing.giveWay();
+                Turnstile.pass();
             }
         }
     }

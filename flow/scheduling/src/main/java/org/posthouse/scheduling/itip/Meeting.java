@@ -76,7 +76,11 @@ public final class Meeting {
 
     /// @param identities gives all addresses of a person the same spelling
     public static Meeting parse(String text, UnaryOperator<String> identities) {
-        VComponent calendar = CalendarItems.parse(text);
+        return of(CalendarItems.parse(text), identities);
+    }
+
+    /// The same for a parsed calendar, which it takes apart.
+    public static Meeting of(VComponent calendar, UnaryOperator<String> identities) {
         List<VComponent> found = CalendarItems.parts(calendar);
         calendar.components().removeIf(CalendarItems::isPart);
         Map<String, String> known = new HashMap<>();
