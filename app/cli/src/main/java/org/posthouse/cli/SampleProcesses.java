@@ -14,6 +14,7 @@ final class SampleProcesses {
     private static final List<String> SMALL = List.of(
             "-XX:+UseCompactObjectHeaders",
             "-Xss512k",
+            "-XX:MetaspaceSize=128m",
             "-XX:+ExitOnOutOfMemoryError",
             "--enable-native-access=ALL-UNNAMED",
             "--sun-misc-unsafe-memory-access=allow",
@@ -27,7 +28,8 @@ final class SampleProcesses {
             "-XX:+UseG1GC",
             "-XX:+UnlockExperimentalVMOptions",
             "-XX:G1MaxNewSizePercent=15",
-            "-XX:MaxGCPauseMillis=50",
+            "-XX:MaxGCPauseMillis=25",
+            "-XX:MaxTenuringThreshold=1",
             "-XX:G1HeapRegionSize=1m",
             "-XX:ParallelGCThreads=2",
             "-XX:ConcGCThreads=1");
@@ -77,7 +79,8 @@ final class SampleProcesses {
         // A package has it elsewhere than a checkout.
         Path cache = root.resolve(System.getProperty("posthouse.aot", "app/cli/target/posthouse.aot"));
         if (Files.exists(cache)) {
-            options.add("-XX:AOTCache=" + cache);
+            options.addAll(
+                    List.of("-XX:AOTCache=" + cache, "-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
         }
         String extra = System.getenv("POSTHOUSE_NODE_JAVA_OPTS");
         if (extra != null && !extra.isBlank()) {

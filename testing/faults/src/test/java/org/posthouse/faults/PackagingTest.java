@@ -67,6 +67,17 @@ class PackagingTest {
     }
 
     @Test
+    void commandsThatStartTogetherRehearseOnce() throws Exception {
+        assertThat(sh("""
+                cd bundle; rm runtime/bin/java
+                printf '#!/bin/sh\\nfor last; do :; done; sleep 1; echo $last >>calls' >runtime/bin/java
+                chmod +x runtime/bin/java
+                for each in 1 2; do POSTHOUSE_NO_BUILD=rehearse ./posthouse up 2>/dev/null & done
+                wait; cat calls
+                """)).isEqualTo("rehearse\nup\nup");
+    }
+
+    @Test
     void shortCommandsGoBeforeTheNodesUnlessAPriorityWasChosen() throws Exception {
         assumeTrue(sh("nice -n -15 nice").equals("-15"), "needs nice 0 and the right to raise it");
         sh("cd bundle/runtime/bin; rm java; printf '#!/bin/sh\\nnice; cat; exit 3' >java; chmod +x java");

@@ -32,8 +32,11 @@ import picocli.CommandLine.Option;
 public final class NeighboursCampaign extends Campaign {
 
     /// A sample cluster has half that heap, and no optimising compiler. It also takes precedence over its clients.
-    private static final String AS_IN_CONTAINER =
-            "-Dposthouse.priority.keep=true -Xms384m -Xmx512m -XX:TieredStopAtLevel=4";
+    /// The heap is touched beforehand, as after a day's work: a hypervisor can take 10 ms to provide each new
+    // megabyte.
+    private static final String JAVA_OPTIONS =
+            "-Dposthouse.priority.keep=true -Xms512m -Xmx512m -XX:+AlwaysPreTouch -XX:+UseTransparentHugePages"
+                    + " -XX:TieredStopAtLevel=4";
 
     private static final long REQUEST_MILLIS_GOAL = 10_000;
     private static final double SLOWDOWN_GOAL = 3;
@@ -73,7 +76,7 @@ public final class NeighboursCampaign extends Campaign {
 
     @Override
     public RunningSample.Layout layout() {
-        return new RunningSample.Layout(3, 1, 1, 1, Map.of("POSTHOUSE_NODE_JAVA_OPTS", AS_IN_CONTAINER));
+        return new RunningSample.Layout(3, 1, 1, 1, Map.of("POSTHOUSE_NODE_JAVA_OPTS", JAVA_OPTIONS));
     }
 
     @Override
