@@ -91,8 +91,8 @@ final class SizeCluster {
     private long textIndexed() throws IOException {
         long messages = 0;
         for (ClusterStatus.VirtualServer server : layout.virtualServers()) {
-            for (ClusterStatus.Replica replica : server.replicas()) {
-                Path progress = disk(replica.node()).resolve("node/fulltext/" + server.name() + "/progress");
+            for (String node : nodes()) { // Replicas may have moved since the start.
+                Path progress = disk(node).resolve("node/fulltext/" + server.name() + "/progress");
                 Matcher indexed = Pattern.compile("indexed (\\d+)")
                         .matcher(Files.exists(progress) ? Files.readString(progress) : "");
                 messages += indexed.find() ? Long.parseLong(indexed.group(1)) : 0;
