@@ -114,7 +114,8 @@ final class Attempt {
         servers.forEach(this::bring);
         if (!away.isEmpty()) {
             leaves = true;
-            send(Addresses.domain(away.getFirst().user()).toLowerCase(Locale.ROOT), away);
+            String domain = Addresses.domain(away.getFirst().user()).toLowerCase(Locale.ROOT);
+            updates.whileSending(() -> send(domain, away));
         }
         if (expired && again.isZero()) {
             Map<Action.Onward, Told> late = new LinkedHashMap<>(left);

@@ -15,8 +15,13 @@ import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 
 /// Commits the progress of deliveries. Updates that arrive while an entry is in flight share the next one.
+///
+/// A note that precedes a message's last byte also waits briefly for the other messages that are being sent. A dequeue
+/// waits for nobody, since a failover before its commit causes a duplicate.
 final class QueueUpdates {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
+    private static final Duration GATHER_MAX = Duration.ofMillis(5);
+
     /// Keeps an entry far below the size limit.
     static final int RECIPIENTS_MAX = 1000;
 
@@ -24,11 +29,13 @@ final class QueueUpdates {
     private final BooleanSupplier mayBatch;
     private final Background background;
     private final Deque<Batch> batches = new ArrayDeque<>(); // guarded by this
+    private int sending; // guarded by this
     private boolean committing; // guarded by this
 
     private static final class Batch {
         private final List<Action.QueueUpdate> updates = new ArrayList<>();
         private final CompletableFuture<Void> done = new CompletableFuture<>();
+        private final CompletableFuture<Void> ready = new CompletableFuture<>();
         private int recipients;
     }
 
@@ -37,6 +44,23 @@ final class QueueUpdates {
         this.background = background;
         this.store = store;
         this.mayBatch = mayBatch;
+    }
+
+    /// Runs an attempt to send a message to another server, whose note others may wait for.
+    void whileSending(Runnable attempt) {
+        countSending(1);
+        try {
+            attempt.run();
+        } finally {
+            countSending(-1);
+        }
+    }
+
+    private synchronized void countSending(int change) {
+        sending += change;
+        if (!batches.isEmpty() && batches.getLast().updates.size() >= sending) {
+            batches.getLast().ready.complete(null);
+        }
     }
 
     /// Returns when the update is committed.
@@ -61,6 +85,9 @@ final class QueueUpdates {
         Batch batch = batches.getLast();
         batch.updates.add(update);
         batch.recipients += update.users().size();
+        if (update.passed() || batch.updates.size() >= sending || batch.recipients >= RECIPIENTS_MAX) {
+            batch.ready.complete(null);
+        }
         if (!committing) {
             committing = true;
             background.start("queue-updates", this::commitAll);
@@ -70,6 +97,12 @@ final class QueueUpdates {
 
     private void commitAll() {
         for (Batch batch = next(); batch != null; batch = next()) {
+            if (!batch.ready.isDone()) {
+                background.await(batch.ready, GATHER_MAX);
+            }
+            synchronized (this) {
+                batches.removeFirst();
+            }
             try {
                 Action.Done _ = store.execute(CommandId.NONE, new Action.UpdateQueue(batch.updates), DEADLINE);
                 batch.done.complete(null);
@@ -81,6 +114,6 @@ final class QueueUpdates {
 
     private synchronized Batch next() {
         committing = !batches.isEmpty();
-        return batches.poll();
+        return batches.peek();
     }
 }

@@ -31,6 +31,12 @@ final class Scheduler implements AutoCloseable {
     private static final Duration TICK = Duration.ofMillis(250);
     /// Between two looks for new mail: short while some comes, but long enough for attempts to share commits.
     private static final Retries.Pauses LOOKS = new Retries.Pauses(Duration.ofMillis(20), TICK);
+    /// The same after a look that found [#STREAM_MIN] messages. A group of attempts takes about three log entries,
+    /// whatever its size.
+    private static final Duration STREAM_LOOK = Duration.ofMillis(60);
+
+    private static final int STREAM_MIN = 4;
+
     /// Between two rounds that had nothing to do.
     private static final Duration IDLE = Duration.ofSeconds(1);
     /// The same on a node that is not the owner; [#begin] ends the pause.
@@ -173,7 +179,7 @@ final class Scheduler implements AutoCloseable {
         }
         startWorkers();
         read.pause = fresh.isEmpty() ? LOOKS.after(read.pause) : LOOKS.first();
-        return read.pause;
+        return fresh.size() >= STREAM_MIN && fresh.size() < READ_MAX ? STREAM_LOOK : read.pause;
     }
 
     private void add(List<Queued> messages) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.posthouse.jobs.Background;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
@@ -19,11 +20,39 @@ import org.posthouse.mailstore.Queued;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.testkit.Wait;
 
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class QueueUpdatesTest extends TransportFixture {
     private final List<Action<?>> entries = new CopyOnWriteArrayList<>();
     private volatile Runnable beforeEntry = () -> {};
 
+    /// Its time stands still, so only an event ends a wait.
+    private static final class Timeless implements Background {
+        @Override
+        public long nanos() {
+            return 0;
+        }
+
+        @Override
+        public void sleep(Duration time) {
+            Background.system().sleep(time);
+        }
+
+        @Override
+        public void start(String name, Runnable work) {
+            Background.system().start(name, work);
+        }
+
+        @Override
+        public void startHeavy(String name, Runnable work) {
+            start(name, work);
+        }
+    }
+
     private QueueUpdates updates(boolean mayBatch) {
+        return updates(mayBatch, new Timeless());
+    }
+
+    private QueueUpdates updates(boolean mayBatch, Background background) {
         MailStore watched = new ForwardingStore(vs1) {
             @Override
             public <R> R execute(CommandId command, Action<R> action, Duration deadline) {
@@ -32,7 +61,7 @@ class QueueUpdatesTest extends TransportFixture {
                 return super.execute(command, action, deadline);
             }
         };
-        return new QueueUpdates(watched, () -> mayBatch, Background.system());
+        return new QueueUpdates(watched, () -> mayBatch, background);
     }
 
     private long queued(String id) {
@@ -71,6 +100,51 @@ class QueueUpdatesTest extends TransportFixture {
         assertThat(left.notes().unanswered()).containsExactly(CID);
         assertThat(vs1.deliveries().queued(second)).isEmpty();
         assertThatThrownBy(() -> vs1.bodies().open(body)).hasMessageContaining("no longer exists");
+    }
+
+    private void waitingNote(QueueUpdates updates, String id) {
+        var note = new Action.QueueUpdate(queued(id), List.of(ANN), false);
+        Thread sender = Thread.ofPlatform().daemon().start(() -> updates.whileSending(() -> updates.commit(note)));
+        Wait.until("it waits", () -> sender.getState() == Thread.State.WAITING);
+    }
+
+    @Test
+    void notesWaitForTheOtherSenders() {
+        QueueUpdates updates = updates(true);
+
+        updates.whileSending(() -> {
+            waitingNote(updates, "d1");
+            waitingNote(updates, "d2");
+            updates.commit(new Action.QueueUpdate(queued("d3"), List.of(ANN), false));
+        });
+
+        assertThat(entries)
+                .map(entry -> ((Action.UpdateQueue) entry).updates().size())
+                .containsExactly(3);
+    }
+
+    @Test
+    void aDequeueWaitsForNobody() {
+        QueueUpdates updates = updates(true);
+
+        updates.whileSending(() -> updates.whileSending(() -> {
+            waitingNote(updates, "d1");
+            updates.commit(new Action.QueueUpdate(queued("d2"), List.of(ANN), true));
+        }));
+
+        assertThat(entries)
+                .map(entry -> ((Action.UpdateQueue) entry).updates().size())
+                .containsExactly(2);
+    }
+
+    @Test
+    void aSenderThatHangsHoldsNoNoteBack() {
+        QueueUpdates updates = updates(true, Background.system());
+        var note = new Action.QueueUpdate(queued("d1"), List.of(ANN), false);
+
+        updates.whileSending(() -> updates.whileSending(() -> updates.commit(note)));
+
+        assertThat(entries).hasSize(1);
     }
 
     @Test
