@@ -6,7 +6,7 @@ import org.posthouse.mail.UnicodeCasemap;
 /// together into one blank, as where a line is folded nobody reads more.
 final class Folding {
     /// Folded at once: so few that they stay where the processor has them at hand.
-    private static final int SLICE_CHARS = 4 << 10;
+    private static final int SLICE_CHARS = 1 << 10;
 
     private static final char[] ASCII = new char[0x80]; // what each is folded to
 
@@ -19,7 +19,7 @@ final class Folding {
 
     private final TextSearch.Sink sink;
     private final char[] folded;
-    private boolean blank; // was last
+    private int blank; // 1 if the last character was one
 
     /// @param chars about how many the text has
     Folding(TextSearch.Sink sink, long chars) {
@@ -49,7 +49,8 @@ final class Folding {
     /// @return false if the sink wants no more
     boolean take(CharSequence text) {
         int to = 0;
-        for (int at = 0; at < text.length(); ) {
+        int length = text.length();
+        for (int at = 0; at < length; ) {
             if (to + UnicodeCasemap.CHARS_MAX > folded.length) {
                 if (!sink.take(folded, to)) {
                     return false;
@@ -65,12 +66,9 @@ final class Folding {
                 to = UnicodeCasemap.key(codePoint, folded, to);
                 at += Character.charCount(codePoint);
             }
-            if (folded[to - 1] == ' ') {
-                to -= blank ? 1 : 0;
-                blank = true;
-            } else {
-                blank = false;
-            }
+            int next = oneIfBlank(folded[to - 1]);
+            to -= next & blank;
+            blank = next;
         }
         return to == 0 || sink.take(folded, to);
     }
@@ -80,12 +78,12 @@ final class Folding {
         for (int at = 0; at < length; at += folded.length) {
             int end = Math.min(length, at + folded.length);
             int to = 0;
-            boolean last = blank;
+            int last = blank;
             for (int i = at; i < end; i++) {
                 char c = ASCII[ascii[i]];
-                boolean next = c == ' ';
+                int next = oneIfBlank(c);
                 folded[to] = c;
-                to += next && last ? 0 : 1;
+                to += 1 - (next & last);
                 last = next;
             }
             blank = last;
@@ -96,9 +94,14 @@ final class Folding {
         return true;
     }
 
+    /// Without a branch, which the processor would mispredict at the end of each word.
+    private static int oneIfBlank(char c) {
+        return ((c ^ ' ') - 1) >>> 31;
+    }
+
     /// The text ends here.
     void end() {
-        blank = false;
+        blank = 0;
         sink.end();
     }
 }

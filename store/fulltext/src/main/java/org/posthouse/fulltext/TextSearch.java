@@ -19,6 +19,7 @@ import org.posthouse.mailstore.OpenMessage;
 /// messages walks through the same text, so that both see the same characters.
 final class TextSearch {
     private static final int CHUNK_BYTES = 32 << 10;
+    private static final int DECODED_CHARS = 1 << 10;
 
     private TextSearch() {}
 
@@ -52,6 +53,9 @@ final class TextSearch {
         @Override
         public boolean take(char[] folded, int length) {
             for (int at = 0; at < length && !found; at++) {
+                if (met == 0 && !ignoresAccents && needle.length > 1) {
+                    at = possibleStart(folded, at, length);
+                }
                 String plain = ignoresAccents ? Accents.replacement(folded[at]) : null;
                 if (plain == null) {
                     next(folded[at]);
@@ -62,6 +66,18 @@ final class TextSearch {
                 }
             }
             return !found;
+        }
+
+        /// The next place of the needle's first two characters, or else the last place.
+        private int possibleStart(char[] folded, int from, int length) {
+            char first = needle[0];
+            char second = needle[1];
+            for (int at = from; at < length - 1; at++) {
+                if (((folded[at] ^ first) | (folded[at + 1] ^ second)) == 0) {
+                    return at;
+                }
+            }
+            return length - 1;
         }
 
         private void next(char c) {
@@ -200,7 +216,7 @@ final class TextSearch {
         byte[] raw = new byte[chunkBytes];
         byte[] decoded = new byte[chunkBytes + TransferDecoder.HELD_BYTES_MAX];
         ByteBuffer bytes = ByteBuffer.allocate(decoded.length + 16).flip();
-        CharBuffer chars = CharBuffer.allocate(decoded.length + 16);
+        CharBuffer chars = CharBuffer.allocate(DECODED_CHARS);
         Folding folding = new Folding(sink, part.bodyLength());
         boolean more = true;
         for (long at = part.bodyStart(); more && at < part.bodyEnd(); ) {

@@ -14,6 +14,7 @@ import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -160,6 +161,22 @@ class TextSearchTest {
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    @Example
+    void textIsFoundAcrossTheSlicesThatAreFolded() {
+        for (int before = 0; before < 2_200; before++) {
+            String text = "a".repeat(before) + "b \t\r\nc";
+            assertThat(TextSearch.in(text, new Needle("B C")))
+                    .as("after %d", before)
+                    .isEqualTo(100);
+            assertThat(TextSearch.in(text, new Needle("aab")))
+                    .as("after %d", before)
+                    .isEqualTo(before < 2 ? 0 : 100);
+            assertThat(TextSearch.in(text, new Needle("bc")))
+                    .as("after %d", before)
+                    .isZero();
         }
     }
 

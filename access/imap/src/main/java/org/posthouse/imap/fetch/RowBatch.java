@@ -2,22 +2,30 @@ package org.posthouse.imap.fetch;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.function.LongFunction;
 import org.posthouse.imap.Selected;
 import org.posthouse.imap.Session;
 import org.posthouse.mail.Headers;
 import org.posthouse.mail.UidSet;
+import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.OpenMessage;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.index.MessageRow;
+import org.posthouse.sharing.ClusterStores;
 
 /// The rows of some messages of a mailbox, and the fields that summaries keep of their headers.
 public final class RowBatch {
     /// A reasonable number to ask the store for at once.
     public static final int SIZE = 512;
 
+    /// After opening so many bodies one by one, it pays to look all of them up at once.
+    private static final int SINGLE_LOOKUPS_MAX = 32;
+
     private final Session session;
     private final List<MessageRow> rows;
     private SummaryReader summaries;
+    private LongFunction<MailStore.Body> opener;
+    private int lookups;
     private int last = -1; // place of the row asked for last
 
     /// Of the selected mailbox.
@@ -63,10 +71,23 @@ public final class RowBatch {
         return place < 0 ? null : rows.get(place);
     }
 
+    /// A message whose body is opened when it is first needed. The caller closes it.
+    public OpenMessage open(MessageRow row) {
+        boolean remote = ClusterStores.isRemote(row.mailboxId()); // Its opener would fetch the next bodies too.
+        return new OpenMessage(remote ? session.store().bodies()::open : this::body, row.bodyId());
+    }
+
+    private MailStore.Body body(long bodyId) {
+        if (lookups++ == SINGLE_LOOKUPS_MAX) {
+            opener = session.store().bodies().opener(SummaryReader.bodyIds(rows));
+        }
+        return opener == null ? session.store().bodies().open(bodyId) : opener.apply(bodyId);
+    }
+
     /// What is kept of the header, which is all of the fields by which messages are sorted and threaded; none where the
     /// message cannot be read.
     public Headers headers(MessageRow row) throws IOException {
-        try (OpenMessage message = new OpenMessage(session.store().bodies(), row.bodyId())) {
+        try (OpenMessage message = open(row)) {
             return headers(row, message);
         } catch (StoreException e) {
             if (e.kind() != StoreException.Kind.CORRUPT && e.kind() != StoreException.Kind.GONE) {

@@ -250,7 +250,7 @@ public final class Search {
 
         OpenMessage open() {
             if (open == null) {
-                open = new OpenMessage(session.store().bodies(), row.bodyId());
+                open = rows.open(row);
             }
             return open;
         }
