@@ -11,9 +11,12 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,10 +27,11 @@ import org.posthouse.mail.Headers;
 import org.posthouse.mailstore.index.Keys;
 import org.posthouse.mailstore.index.Meta;
 import org.posthouse.mailstore.index.Rows.Place;
+import org.posthouse.mailstore.segments.BodiesAhead;
 import org.posthouse.mailstore.segments.BodyFrame;
 import org.posthouse.mailstore.segments.SegmentRecord;
 
-/// Headers are read without their bodies, and large bodies ahead.
+/// Headers are read without their bodies, and bodies ahead.
 final class BodyReadingTest {
     private static final int PIECE = Limits.INLINE_BYTES_MAX;
     private static final String HEADER =
@@ -133,14 +137,7 @@ final class BodyReadingTest {
     @Test
     void aDamagedPieceIsReportedAndFailsOnlyRangesThatHaveIt() throws IOException {
         rig.deliver(message(HEADER, 5 * PIECE));
-        Place place = Place.decode(rig.group.index().get(Keys.place(1, 4L * PIECE)));
-        rig.group.sync();
-        var segment = rig.group.segments().file(place.segment()).toFile();
-        assertThat(segment.setWritable(true)).isTrue();
-        try (var file = new RandomAccessFile(segment, "rw")) {
-            file.seek(place.position() + SegmentRecord.HEADER_BYTES + 1_000);
-            file.writeLong(0);
-        }
+        damage(1, 4L * PIECE);
         try (MailStore.Body body = rig.group.body(1)) {
             body.send(0, 4L * PIECE, (_, _, _) -> {});
             assertThat(rig.corrupt).isEmpty();
@@ -148,6 +145,77 @@ final class BodyReadingTest {
                     .hasMessageContaining("damaged");
         }
         assertThat(rig.corrupt).containsExactly(1L);
+    }
+
+    @Test
+    void bodiesThatAreOpenedAheadAreReadWholeInAnyOrder() throws IOException {
+        for (int i = 0; i < 100; i++) {
+            rig.deliver(i % 7 == 0 ? rig.randomBytes(500) : message(HEADER, i == 50 ? 3 * PIECE : 100 * i));
+        }
+        long[] ids = LongStream.concat(LongStream.of(2, 2), LongStream.rangeClosed(1, 100))
+                .toArray();
+        for (long[] asked : List.of(ids, new long[] {2, 99, 2, 1, 5, 4})) {
+            try (var bodies = new BodiesAhead(rig.store.bodies().opener(ids), ids)) {
+                for (long id : asked) {
+                    assertReads(bodies, id);
+                }
+            }
+        }
+    }
+
+    @Test
+    void aDamagedBodyFailsOnlyItsOwnTurn() throws IOException {
+        long[] ids = deliver(4, 10_000);
+        damage(3, 0);
+        try (var bodies = new BodiesAhead(rig.store.bodies().opener(ids), ids)) {
+            assertReads(bodies, 1);
+            assertReads(bodies, 2);
+            assertThatThrownBy(() -> bodies.apply(3)).hasMessageContaining("damaged");
+            assertReads(bodies, 4);
+        }
+        assertThat(rig.corrupt).containsOnly(3L);
+    }
+
+    @Test
+    void aReaderThatStopsEarlyHasOpenedFewBodiesAndLeavesNoneOpen() throws IOException {
+        long[] ids = deliver(10, 100_000);
+        for (int reader = 0; reader < 20; reader++) { // More than get help at once.
+            List<MailStore.Body> opened = new ArrayList<>();
+            LongFunction<MailStore.Body> opener = id -> {
+                opened.add(rig.group.body(id));
+                return opened.getLast();
+            };
+            try (var bodies = new BodiesAhead(opener, ids)) {
+                assertReads(bodies, 1);
+            }
+            assertThat(opened)
+                    .hasSize(Runtime.getRuntime().availableProcessors() > 1 ? 6 : 1)
+                    .allSatisfy(body -> assertThatThrownBy(body::head).hasMessageContaining("closed"));
+        }
+    }
+
+    private long[] deliver(int count, int attachmentBytes) throws IOException {
+        for (int i = 0; i < count; i++) {
+            rig.deliver(message(HEADER, attachmentBytes));
+        }
+        return LongStream.rangeClosed(1, count).toArray();
+    }
+
+    private void assertReads(BodiesAhead bodies, long id) throws IOException {
+        try (MailStore.Body body = bodies.apply(id)) {
+            assertThat(body.stream(0, body.length()).readAllBytes()).isEqualTo(rig.mail.get(id));
+        }
+    }
+
+    private void damage(long bodyId, long offset) throws IOException {
+        Place place = Place.decode(rig.group.index().get(Keys.place(bodyId, offset)));
+        rig.group.sync();
+        var segment = rig.group.segments().file(place.segment()).toFile();
+        assertThat(segment.setWritable(true)).isTrue();
+        try (var file = new RandomAccessFile(segment, "rw")) {
+            file.seek(place.position() + SegmentRecord.HEADER_BYTES + 1_000);
+            file.writeLong(0);
+        }
     }
 
     private byte[] message(String header, int attachmentBytes) {

@@ -29,6 +29,7 @@ import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.OpenMessage;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.index.MessageRow;
+import org.posthouse.mailstore.segments.BodiesAhead;
 import org.posthouse.mailstore.views.MailboxView;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -200,35 +201,47 @@ public record FetchCommand(boolean byUid) implements ImapCommand {
 
     private static void fromRows(Session session, FetchPlan plan, UidSet sequences, UidSet newlySeen, Failures failures)
             throws IOException {
-        Selected selected = session.selected();
         for (int range = 0; range < sequences.ranges(); range++) {
             long last = sequences.last(range);
             for (long first = sequences.first(range); first <= last; first += ROWS_AT_ONCE) {
-                long chunkLast = Math.min(last, first + ROWS_AT_ONCE - 1);
-                UidSet uids = selected.uids(UidSet.range(first, chunkLast));
-                List<MessageRow> rows = session.store().messages(selected.mailboxId(), uids);
-                SummaryReader summaries =
-                        plan.summarized() ? new SummaryReader(session.store(), rows, plan.needsStructure()) : null;
-                LongFunction<MailStore.Body> bodies = plan.opensAll()
-                        ? session.store().bodies().opener(SummaryReader.bodyIds(rows))
-                        : session.store().bodies()::open;
-                int next = 0;
-                for (long sequence = first; sequence <= chunkLast; sequence++) {
-                    session.progress().letOthersRun();
-                    long uid = selected.uid(sequence);
-                    boolean there = next < rows.size() && rows.get(next).uid() == uid;
-                    MessageRow row = there ? rows.get(next++) : goneRow(session, uid);
-                    if (row == null) {
-                        failures.gone = true;
-                    } else {
-                        Shown shown = new Shown(row, bodies, summaries, there ? next - 1 : -1);
-                        line(session, plan, sequence, shown, newlySeen.contains(uid), failures);
-                    }
-                }
-                if (summaries != null) {
-                    summaries.done();
+                batch(
+                        session,
+                        plan,
+                        UidSet.range(first, Math.min(last, first + ROWS_AT_ONCE - 1)),
+                        newlySeen,
+                        failures);
+            }
+        }
+    }
+
+    /// @param sequences one range
+    private static void batch(Session session, FetchPlan plan, UidSet sequences, UidSet newlySeen, Failures failures)
+            throws IOException {
+        Selected selected = session.selected();
+        List<MessageRow> rows = session.store().messages(selected.mailboxId(), selected.uids(sequences));
+        SummaryReader summaries =
+                plan.summarized() ? new SummaryReader(session.store(), rows, plan.needsStructure()) : null;
+        long[] bodyIds = SummaryReader.bodyIds(rows);
+        LongFunction<MailStore.Body> opener = plan.opensAll()
+                ? session.store().bodies().opener(bodyIds)
+                : session.store().bodies()::open;
+        try (BodiesAhead bodies = new BodiesAhead(opener, plan.readsBodies() ? bodyIds : new long[0])) {
+            int next = 0;
+            for (long sequence = sequences.first(0); sequence <= sequences.last(0); sequence++) {
+                session.progress().letOthersRun();
+                long uid = selected.uid(sequence);
+                boolean there = next < rows.size() && rows.get(next).uid() == uid;
+                MessageRow row = there ? rows.get(next++) : goneRow(session, uid);
+                if (row == null) {
+                    failures.gone = true;
+                } else {
+                    Shown shown = new Shown(row, bodies, summaries, there ? next - 1 : -1);
+                    line(session, plan, sequence, shown, newlySeen.contains(uid), failures);
                 }
             }
+        }
+        if (summaries != null) {
+            summaries.done();
         }
     }
 

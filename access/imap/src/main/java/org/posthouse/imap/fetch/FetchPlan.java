@@ -107,6 +107,14 @@ public record FetchPlan(List<Item> items) {
         return false;
     }
 
+    /// Whether more than the header of each message is read.
+    public boolean readsBodies() {
+        return items.stream()
+                .anyMatch(item -> item instanceof Bytes bytes
+                        && (bytes.section().kind() == Section.Kind.ALL
+                                || bytes.section().kind() == Section.Kind.TEXT));
+    }
+
     /// Whether summaries are wanted for previews only, and only where they are at hand.
     public boolean lazyOnly() {
         for (Item item : items) {

@@ -205,6 +205,7 @@ public final class Index implements AutoCloseable {
         try (RocksIterator rows = db.newIterator()) {
             byte[] key = new byte[keys[0].length];
             ByteBuffer found = ByteBuffer.wrap(key);
+            byte[] scratch = new byte[4 << 10]; // Java allocates an array faster than JNI does.
             int next = 0;
             for (rows.seek(keys[0]); next < keys.length && rows.isValid(); rows.next()) {
                 if (rows.key(found.clear()) != key.length || key[0] != keys[0][0]) {
@@ -215,7 +216,8 @@ public final class Index implements AutoCloseable {
                     order = Arrays.compareUnsigned(keys[next], key);
                 }
                 if (order == 0) {
-                    values[next++] = rows.value();
+                    int length = rows.value(scratch);
+                    values[next++] = length <= scratch.length ? Arrays.copyOf(scratch, length) : rows.value();
                 }
             }
             rows.status();

@@ -4,8 +4,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedTransferQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Decompresses the next pieces of a body on other processors while one is sent. The reader does itself what no helper
@@ -14,10 +16,17 @@ final class PiecesAhead implements AutoCloseable {
     private static final int PIECES_MAX = 4;
     private static final int HELPERS_MAX = Runtime.getRuntime().availableProcessors() - 1;
     /// Each holds up to 2 MB. Further readers take one piece at a time.
-    private static final Semaphore READERS = new Semaphore(Math.min(16, 4 * HELPERS_MAX));
+    static final Semaphore READERS = new Semaphore(Math.min(16, 4 * HELPERS_MAX));
 
-    private static final Executor HELPERS = Executors.newFixedThreadPool(
-            Math.clamp(HELPERS_MAX, 1, 8),
+    private static final int THREADS = Math.clamp(HELPERS_MAX, 1, 8);
+
+    /// Its queue has no lock, so a reader that adds work never waits for a helper.
+    static final Executor HELPERS = new ThreadPoolExecutor(
+            THREADS,
+            THREADS,
+            0,
+            TimeUnit.SECONDS,
+            new LinkedTransferQueue<>(),
             Thread.ofPlatform().daemon().name("read-ahead").factory());
 
     private final boolean helped = READERS.tryAcquire();

@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.Lock;
 import java.util.function.LongFunction;
 import org.posthouse.mailstore.MailStore;
@@ -34,6 +36,7 @@ public final class StoredBody implements MailStore.Body {
     private byte[] bytes = {}; // behind the header of a record
     private boolean compressed; // whether those still are
     private byte[] head = {};
+    private FutureTask<byte[]> decompressing; // its only piece, by a helper; or null
     private boolean closed;
 
     private record Piece(long offset, Rows.Place place) {}
@@ -276,11 +279,30 @@ public final class StoredBody implements MailStore.Body {
         return done;
     }
 
+    /// Lets another processor decompress a body of one piece.
+    void decompressAhead() {
+        if (pieces.size() == 1 && compressed) {
+            byte[] record = bytes;
+            int plain = (int) length;
+            decompressing = new FutureTask<>(() -> BodyCodec.decompress(record, SegmentRecord.HEADER_BYTES, plain));
+            PiecesAhead.HELPERS.execute(decompressing);
+        }
+    }
+
+    /// Cancels the helper's work if it is not done: repeating it is quicker than waiting.
+    private boolean decompressedAhead() {
+        return decompressing != null && !decompressing.cancel(false) && decompressing.state() == Future.State.SUCCESS;
+    }
+
     private void decompress(int piece) {
         load(piece);
         if (compressed) {
             Piece wanted = pieces.get(piece);
-            bytes = intact(wanted, BodyCodec.decompress(bytes, SegmentRecord.HEADER_BYTES, wanted.place.length()));
+            bytes = intact(
+                    wanted,
+                    decompressedAhead()
+                            ? decompressing.resultNow()
+                            : BodyCodec.decompress(bytes, SegmentRecord.HEADER_BYTES, wanted.place.length()));
             compressed = false;
         }
     }
@@ -356,6 +378,9 @@ public final class StoredBody implements MailStore.Body {
     public void close() {
         if (!closed) {
             closed = true;
+            if (decompressing != null) {
+                decompressing.cancel(false);
+            }
             pieces.forEach(piece -> segments.unpin(piece.place.segment()));
         }
     }
