@@ -112,8 +112,8 @@ final class ScanBench implements Callable<Integer> {
         out.printf(
                 "Posthouse bench scan: turns of %d s, %d of each, messages of %,d bytes%n%s",
                 seconds, rounds, sizeBytes, Conditions.conditions(PARENT, Duration.ofSeconds(1)));
-        String options = BenchCommand.OPTIMISED + " " + System.getenv().getOrDefault(JAVA_OPTIONS, "");
-        RunningSample.Layout layout = new RunningSample.Layout(nodes, 2, 0, 2, Map.of(JAVA_OPTIONS, options.strip()));
+        RunningSample.Layout layout =
+                new RunningSample.Layout(nodes, 2, 0, 2, Map.of(JAVA_OPTIONS, BenchCommand.OPTIMISED));
         try (ScanDaemon clamd = ScanDaemon.clamd();
                 ScanDaemon rspamd = ScanDaemon.rspamdWithRules();
                 Host host = Host.loopback(PARENT);

@@ -134,10 +134,8 @@ final class TransportBench implements Callable<Integer> {
                     ? Map.of()
                     : Map.of(Kind.OUTGOING, postfix(signing, sink, true), Kind.RELAYED, postfix(relaying, sink, false));
             for (Cluster each : clusters) {
-                String options =
-                        BenchCommand.REAL_MACHINE + " " + System.getenv().getOrDefault(JAVA_OPTIONS, "");
                 RunningSample.Layout layout = new RunningSample.Layout(
-                        each.nodes, 1, each.frontEnds, USERS, Map.of(JAVA_OPTIONS, options.strip()));
+                        each.nodes, 1, each.frontEnds, USERS, Map.of(JAVA_OPTIONS, BenchCommand.REAL_MACHINE));
                 try (RunningSample cluster =
                         RunningSample.start(Files.createTempDirectory(parent, "posthouse-bench"), layout)) {
                     Map<Kind, Server> ours = posthouse(cluster, sink);

@@ -53,9 +53,16 @@ public final class RunningSample extends RunningCluster {
     private final int basePort;
 
     private RunningSample(Path root, Path folder, Layout layout, int basePort) {
-        super(root, folder, layout.environment());
+        super(root, folder, withCallersOptions(layout.environment()));
         this.layout = layout;
         this.basePort = basePort;
+    }
+
+    /// The caller's JVM options, such as a profiler, come after the layout's.
+    private static Map<String, String> withCallersOptions(Map<String, String> environment) {
+        Map<String, String> all = new TreeMap<>(environment);
+        all.computeIfPresent("POSTHOUSE_NODE_JAVA_OPTS", (_, own) -> own + MachineSize.EXTRA);
+        return all;
     }
 
     /// Starts a cluster in this folder, which is made or must be empty; returns when mail can be sent and read.

@@ -32,8 +32,7 @@ import picocli.CommandLine.Option;
 public final class NeighboursCampaign extends Campaign {
 
     /// A sample cluster has half that heap, and no optimising compiler. It also takes precedence over its clients.
-    /// The heap is touched beforehand, as after a day's work: a hypervisor can take 10 ms to provide each new
-    // megabyte.
+    /// The heap is touched beforehand, as after a day's work: a hypervisor can take 10 ms for each new megabyte.
     private static final String JAVA_OPTIONS =
             "-Dposthouse.priority.keep=true -Xms512m -Xmx512m -XX:+AlwaysPreTouch -XX:+UseTransparentHugePages"
                     + " -XX:TieredStopAtLevel=4";
