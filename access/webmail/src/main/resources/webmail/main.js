@@ -15,6 +15,9 @@ const reading = h('section.reading', {'aria-label': t('conversation')});
 const settings = h('section.settings');
 const app = h('div.app', sidebar, h('div.veil', {'data-command': 'drawer'}), h('main', list, reading, settings));
 
+/** @type {typeof import('./rest.js') | undefined} */
+let rest;
+
 function drawFolders() {
   const unread = folderByRole('inbox')?.unreadEmails;
   const {page, section} = route();
@@ -75,7 +78,8 @@ async function start() {
     await follow();
   } finally {
     preloads.clear();
-    (await import('./rest.js')).startRest(app, reading);
+    rest = await import('./rest.js');
+    rest.startRest(app, reading);
   }
 }
 
@@ -85,10 +89,11 @@ addEventListener('unhandledrejection', event => {
   toast(event.reason.message, {failed: true});
 });
 
-addEventListener('click', event => {
+addEventListener('click', async event => {
   const source = event.target.closest('[data-command]');
   if (source?.href) event.preventDefault();
-  if (source) import('./rest.js').then(({run}) => run(source.dataset.command, source));
+  // Even a loaded module is imported only in a later task, which the next key can overtake.
+  if (source) await (rest ?? await import('./rest.js')).run(source.dataset.command, source);
 });
 
 document.documentElement.dataset.theme = preference('theme');

@@ -57,6 +57,21 @@ class OneMessageBrowserTest {
     }
 
     @Test
+    void aKeyDoesNotOvertakeTheClickBeforeIt() throws IOException {
+        inbox.add("Ferry", "Another conversation.");
+        try (MailTab tab = open(1)) {
+            tab.openConversation("Harbour");
+            message(tab, 1).waitFor();
+            tab.page.evaluate("""
+                    () => {
+                      document.querySelector('[data-command=selectAll]').click();
+                      document.body.dispatchEvent(new KeyboardEvent('keydown', {key: 'e', bubbles: true}));
+                    }""");
+            inbox.awaitIn("archive", 2);
+        }
+    }
+
+    @Test
     void withoutConversationsEachMessageIsARow() throws IOException {
         try (MailTab tab = open(70)) {
             tab.withText(".side-foot a", "Settings").click();
