@@ -33,9 +33,8 @@ import org.slf4j.LoggerFactory;
 /// **What is trusted.** A body's id stands for the same bytes within a lineage ([Bodies#lineage]). Until a record has
 /// been compared with the store in the current lineage, each search compares its mark before using it.
 ///
-/// **What it costs.** While log entries are applied the thread works a tenth of the time, so that mail does not wait
-/// for it (a hundredth if no processor is idle); else half of it. It is closed as it was committed last: about a
-/// minute's work is done again.
+/// **What it costs.** The thread works half of the time at most, and less when others need the processors
+/// ([IndexPace]). It is closed as it was committed last: about a minute's work is done again.
 ///
 /// **Attachments** have a second index of this class, with its own thread, so that no parser delays the first.
 ///

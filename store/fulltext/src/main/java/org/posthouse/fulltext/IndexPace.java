@@ -2,16 +2,19 @@ package org.posthouse.fulltext;
 
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.posthouse.jobs.Background;
 import org.posthouse.mailstore.Processors;
 
-/// How fast the text index is made: a little work, then a rest, longer while mail comes in. One thread works.
+/// How fast the text index is made: a little work, then a rest, longer while mail comes in or the machine is busy.
+/// One thread works.
 final class IndexPace {
     private static final long WORK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long REST_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
     private static final int RESTS_WHILE_BUSY = 9; // for each unit of work: a tenth of the time is worked
+    private static final AtomicInteger RESTING_IN_PROCESS = new AtomicInteger();
 
     private final Background background;
     private final Consumer<Duration> rest;
@@ -45,21 +48,31 @@ final class IndexPace {
         if (worked < WORK_NANOS) {
             return;
         }
-        long left = restAfter(worked, Processors::busy);
-        do { // A long rest ends once no more mail comes in.
-            busy = false;
-            rest.accept(Duration.ofNanos(Math.min(left, REST_NANOS_MAX)));
-            left -= REST_NANOS_MAX;
-        } while (left > 0 && busy);
+        int indexes = RESTING_IN_PROCESS.incrementAndGet();
+        try {
+            long left = restAfter(worked, Processors.busy(), indexes);
+            do { // A long rest ends once no more mail comes in.
+                busy = false;
+                rest.accept(Duration.ofNanos(Math.min(left, REST_NANOS_MAX)));
+                left -= REST_NANOS_MAX;
+            } while (left > 0 && busy);
+        } finally {
+            RESTING_IN_PROCESS.decrementAndGet();
+        }
         begin();
     }
 
     /// The length of the rest that begins now. What was done meanwhile counts for this one only.
-    long restAfter(long workedNanos, BooleanSupplier processorsBusy) {
-        int slower = busy && processorsBusy.getAsBoolean() ? Processors.SLOWER : 1;
-        int rests = busy ? RESTS_WHILE_BUSY : 1;
+    ///
+    /// @param indexes how many in this process have a backlog; on a busy machine they share a tenth of a processor
+    long restAfter(long workedNanos, boolean processorsBusy, int indexes) {
+        boolean mail = busy;
         busy = false;
-        return slower * Math.min(REST_NANOS_MAX, workedNanos * rests);
+        if (mail) {
+            return (processorsBusy ? Processors.SLOWER : 1) * Math.min(REST_NANOS_MAX, workedNanos * RESTS_WHILE_BUSY);
+        }
+        int rests = processorsBusy ? (RESTS_WHILE_BUSY + 1) * indexes - 1 : 1;
+        return Math.min(REST_NANOS_MAX, workedNanos * rests);
     }
 
     /// Whether no more work is wanted.

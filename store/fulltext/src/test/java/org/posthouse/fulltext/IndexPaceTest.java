@@ -11,14 +11,25 @@ class IndexPaceTest {
     private final IndexPace pace = new IndexPace(Background.system(), Background.system()::sleep, () -> false);
 
     private long restMillis(long workedMillis, boolean processorsBusy) {
-        long rest = pace.restAfter(Duration.ofMillis(workedMillis).toNanos(), () -> processorsBusy);
+        return restMillis(workedMillis, processorsBusy, 1);
+    }
+
+    private long restMillis(long workedMillis, boolean processorsBusy, int indexes) {
+        long rest = pace.restAfter(Duration.ofMillis(workedMillis).toNanos(), processorsBusy, indexes);
         return Duration.ofNanos(rest).toMillis();
     }
 
     @Test
-    void withoutMailItWorksHalfTheTimeEvenOnABusyMachine() {
+    void withoutMailItWorksHalfTheTime() {
         assertThat(restMillis(10, false)).isEqualTo(10);
-        assertThat(restMillis(10, true)).isEqualTo(10);
+        assertThat(restMillis(10, false, 6)).isEqualTo(10);
+    }
+
+    @Test
+    void onABusyMachineIndexesShareATenthAndNoneStarves() {
+        assertThat(restMillis(10, true, 1)).isEqualTo(90);
+        assertThat(restMillis(10, true, 6)).isEqualTo(590);
+        assertThat(restMillis(10, true, 500)).isEqualTo(1_000);
     }
 
     @Test
@@ -27,7 +38,7 @@ class IndexPaceTest {
         assertThat(restMillis(10, false)).isEqualTo(90);
         pace.busy();
         assertThat(restMillis(10, true)).isEqualTo(900);
-        assertThat(restMillis(10, true)).as("no mail since").isEqualTo(10);
+        assertThat(restMillis(10, true)).as("no mail since").isEqualTo(90);
     }
 
     @Test

@@ -27,7 +27,7 @@ final class CpuBudget {
         LOG("logs: checksum, write, flush", "SegmentedRaftLogWorker"),
         NETWORK("replication: gRPC, TLS, commit", "^grpc-|EntrySender|LeaderStateImpl|-server-thread|^timer\\d"),
         APPLY("apply on each replica", "StateMachineUpdater|^rocksdb|^write-behind"),
-        UPKEEP("text index, summaries, scrubbing", "(text|attachment) index|^Lucene|^housekeeping"),
+        UPKEEP("text index, summaries, scrubbing", "(text|attachment) index|^Lucene|^housekeeping|^background-work"),
         COLLECTOR("garbage collection", "^G1 |^GC |^VM Thread"),
         COMPILER("compiler", "^C[12] Compiler"),
         OTHER("heartbeats and all else", "");

@@ -36,6 +36,7 @@ public final class ProductHooks {
             "delivery.intake.PlainFiling",
             "delivery.intake.ScannedDelivery",
             "directory.PasswordVerifier",
+            "fulltext.IndexPace",
             "jmap.index.EmailIndex",
             "jmap.index.EmailIndexes",
             "jmap.index.ModSeqs",
