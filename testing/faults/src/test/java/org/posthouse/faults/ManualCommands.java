@@ -29,7 +29,7 @@ record ManualCommands(RunningSample cluster, Path scratch) {
     private static final Pattern NOT_RUN = Pattern.compile(String.join(
             "|",
             // They would contact other servers.
-            "alert test",
+            "alert test|certificate renew",
             "connector add .*--(provider|oauth)",
             "domain dns .*--check|domain (rotate|mta-sts)|connector test|user import-uidls|settings set name-servers",
             // They need real machines, or follow a command that does.
@@ -55,6 +55,9 @@ record ManualCommands(RunningSample cluster, Path scratch) {
                 arguments.add(fillIn(word, page));
             }
             System.out.printf("%s $ %s%n%s", name, String.join(" ", words), execute(arguments));
+            if (String.join(" ", words).startsWith("cluster recover")) {
+                cluster.up();
+            }
         }
     }
 
