@@ -141,13 +141,14 @@ class SetAsideWorkTest {
                 .contains("Set aside after crashes of n1, n2: imap EXAMINE (" + ANN + ")");
 
         long skipped = Trace.COUNTS.read().get("skipped");
-        nodes.stream()
-                .flatMap(node -> node.store("vs1").stream())
-                .map(MailStore::bodies)
-                .forEach(bodies -> bodies.skipped(bodies.kept(0, 1).getFirst().bodyId(), "indexing gave up"));
-        assertThat(Trace.COUNTS.read().get("skipped"))
-                .as("a stored message is found in the trace")
-                .isGreaterThan(skipped);
+        // The group may be between owners, and a notice to the postmaster, which has no trace, may have come first.
+        Wait.until("a stored message is found in the trace", () -> {
+            nodes.stream()
+                    .flatMap(node -> node.store("vs1").stream())
+                    .map(MailStore::bodies)
+                    .forEach(bodies -> bodies.kept(0, 100).forEach(body -> bodies.skipped(body.bodyId(), "gave up")));
+            return Trace.COUNTS.read().get("skipped") > skipped;
+        });
     }
 
     private void sessionsRefuseIt() throws IOException {
