@@ -20,6 +20,8 @@ final class Run {
     private static final long LOOK_MILLIS = 250;
     /// Heartbeats are up to a second old: what looks whole must do so for longer.
     private static final long WHOLE_FOR_MILLIS = 2_000;
+    /// A node that starts with the calm is handed its virtual servers back once its heartbeat says it is 2 s old.
+    private static final long CALM_MILLIS_MIN = 3_500;
     /// An heir in a young process waits a minute for an owner that lives; then replicas may have to be made anew.
     private static final long CALM_MILLIS_MAX = 150_000;
     private static final long QUIET_MILLIS = 8_000;
@@ -123,7 +125,7 @@ final class Run {
     private void awaitWhole() {
         long begun = world.time.now();
         long wholeSince = begun;
-        while (world.time.now() - wholeSince < WHOLE_FOR_MILLIS) {
+        while (world.time.now() - wholeSince < WHOLE_FOR_MILLIS || world.time.now() - begun < CALM_MILLIS_MIN) {
             world.time.runUntil(world.time.now() + LOOK_MILLIS);
             Optional<Violation> missing = missing()
                     .map(what -> new Violation(

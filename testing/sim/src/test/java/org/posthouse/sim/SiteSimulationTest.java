@@ -37,6 +37,15 @@ class SiteSimulationTest {
                 .allMatch(what -> all.of(what) > 0);
     }
 
+    /// In this seed all looks whole as soon as the calm begins, while two nodes are too young to take anything back.
+    @Test
+    void handingBackBelongsToTheRecovery() {
+        Story story = new Story(0);
+        Run.Result result = Run.play(142, SiteLayout.size(142), SeedRuns.MILLIS, EnumSet.noneOf(Mistake.class), story);
+
+        assertThat(result.failure()).isEmpty();
+    }
+
     /// The last column is the first seed to try; those with the same layout follow.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
