@@ -7,19 +7,13 @@ import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.SymbolLookup;
 import java.lang.invoke.MethodHandle;
-import java.util.List;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.posthouse.wire.SodiumLibrary;
 
 /// Argon2id by the machine's libsodium, if it has one. That uses vector instructions, and none of the heap.
 final class Sodium {
-    private static final Logger LOG = LoggerFactory.getLogger(Sodium.class);
-    private static final List<String> LIBRARIES = List.of("libsodium.so.26", "libsodium.so.23");
     private static final int ARGON2ID13 = 2;
     private static final int SALT_BYTES = 16;
 
@@ -27,8 +21,7 @@ final class Sodium {
     private static final FunctionDescriptor PWHASH_TYPE = FunctionDescriptor.of(
             JAVA_INT, ADDRESS, JAVA_LONG, ADDRESS, JAVA_LONG, ADDRESS, JAVA_LONG, JAVA_LONG, JAVA_INT);
 
-    private static final Optional<MethodHandle> PWHASH =
-            LIBRARIES.stream().flatMap(name -> load(name).stream()).findFirst();
+    private static final Optional<MethodHandle> PWHASH = SodiumLibrary.function("crypto_pwhash", PWHASH_TYPE);
 
     private Sodium() {}
 
@@ -58,25 +51,6 @@ final class Sodium {
             return status == 0 ? Optional.of(hash.toArray(JAVA_BYTE)) : Optional.empty();
         } catch (Throwable e) {
             throw new IllegalStateException("libsodium could not be called", e);
-        }
-    }
-
-    @SuppressWarnings("restricted")
-    // The launcher enables native access.
-    private static Optional<MethodHandle> load(String name) {
-        try {
-            Linker linker = Linker.nativeLinker();
-            SymbolLookup library = SymbolLookup.libraryLookup(name, Arena.global());
-            // It picks the code for this processor; 1 means that it had done so before.
-            int status =
-                    (int) linker.downcallHandle(library.findOrThrow("sodium_init"), FunctionDescriptor.of(JAVA_INT))
-                            .invokeExact();
-            return status < 0
-                    ? Optional.empty()
-                    : Optional.of(linker.downcallHandle(library.findOrThrow("crypto_pwhash"), PWHASH_TYPE));
-        } catch (Throwable e) {
-            LOG.debug("{} is not used: {}", name, e.toString());
-            return Optional.empty();
         }
     }
 }

@@ -87,7 +87,9 @@ public final class BackupKey {
 
     OutputStream encrypting(OutputStream out) throws IOException {
         try {
-            return Channels.newOutputStream(new StandardEncryptingChannelFactory()
+            return Channels.newOutputStream(SodiumCipher.PROVIDER
+                    .map(StandardEncryptingChannelFactory::new)
+                    .orElseGet(StandardEncryptingChannelFactory::new)
                     .newEncryptingChannel(
                             Channels.newChannel(out),
                             List.of(X25519RecipientStanzaWriterFactory.newRecipientStanzaWriter(recipient))));
@@ -99,8 +101,10 @@ public final class BackupKey {
     InputStream decrypting(ReadableByteChannel in) throws IOException {
         try {
             RecipientStanzaReader identity = X25519RecipientStanzaReaderFactory.newRecipientStanzaReader(secret);
-            return Channels.newInputStream(
-                    new StandardDecryptingChannelFactory().newDecryptingChannel(in, List.of(identity)));
+            return Channels.newInputStream(SodiumCipher.PROVIDER
+                    .map(StandardDecryptingChannelFactory::new)
+                    .orElseGet(StandardDecryptingChannelFactory::new)
+                    .newDecryptingChannel(in, List.of(identity)));
         } catch (GeneralSecurityException e) {
             throw new IOException("it cannot be decrypted", e);
         }
