@@ -14,8 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,6 +47,7 @@ import org.posthouse.mailstore.Queued;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.sharing.ClusterStores;
 import org.posthouse.sharing.ServerMap;
+import org.posthouse.testkit.Wait;
 
 /// Identities, submissions and the vacation response.
 class SubmissionTest extends WritingFixture {
@@ -320,6 +325,42 @@ class SubmissionTest extends WritingFixture {
         assertThat(ann.call("Identity/get", "{}").get("state")).isNotEqualTo(identities.get("state"));
         assertThat(submit(email, "null", "").at("/0/1/notCreated/s/type").asText())
                 .isEqualTo("forbiddenFrom");
+    }
+
+    @Test
+    void aLaterCallWaitsUntilTheSentDraftIsDestroyed() throws Exception {
+        String draft = draft(toBob());
+        AtomicReference<Thread> later = new AtomicReference<>();
+        MailStore holding = new ForwardingStore(store) {
+            @Override
+            public <R> R execute(CommandId command, Action<R> action, Duration deadline) {
+                Thread thread = later.getAndSet(null);
+                if (thread != null) {
+                    thread.start();
+                    Wait.until("the later call waits for its turn", () -> waitsForTurn(thread));
+                }
+                return super.execute(command, action, deadline);
+            }
+        };
+        try (Jmap engine = fixture.engine(writing(holding))) {
+            JmapFixture.User user = fixture.user(ann.address(), engine);
+            var flagging = new FutureTask<>(
+                    () -> user.call("Email/set", "{update: {'%s': {'keywords/$flagged': true}}}", draft));
+            later.set(Thread.ofPlatform().unstarted(flagging));
+            JsonNode answers = user.request(
+                    "send",
+                    "[['EmailSubmission/set', {create: {s: {emailId: '%s'}}, onSuccessDestroyEmail: ['#s']}, 'a']]",
+                    draft);
+            assertThat(answers.at("/1/1/destroyed")).isEqualTo(json("['%s']", draft));
+            JsonNode flagged = flagging.get(Wait.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            assertThat(flagged.at("/notUpdated/" + draft + "/type").asText()).isEqualTo("notFound");
+        }
+    }
+
+    private static boolean waitsForTurn(Thread thread) {
+        return Stream.of(thread.getStackTrace())
+                        .anyMatch(frame -> frame.getMethodName().equals("takeTurn"))
+                && thread.getState() == Thread.State.TIMED_WAITING;
     }
 
     @ParameterizedTest

@@ -44,22 +44,26 @@ public record EmailSubmissionSet(Sending sending, ScheduledMail scheduled, Email
         Map<String, ObjectNode> onSuccessUpdate = StandardSet.objects(arguments, UPDATE);
         Set<String> onSuccessDestroy = StandardSet.ids(arguments, DESTROY);
         MailAccount account = call.personal(arguments);
-        ObjectNode answer = call.journal()
-                .once(
-                        call,
-                        "",
-                        Plan.class,
-                        () -> plan(call, account, set),
-                        (plan, steps) -> carryOut(call, account, set, plan, steps));
-        JsonNode succeeded = answer.remove(SUCCEEDED);
-        Map<String, ObjectNode> update = new LinkedHashMap<>();
-        onSuccessUpdate.forEach((id, patch) -> email(call, succeeded, id).ifPresent(email -> update.put(email, patch)));
-        Set<String> destroy = new LinkedHashSet<>();
-        onSuccessDestroy.forEach(id -> email(call, succeeded, id).ifPresent(destroy::add));
-        if (!update.isEmpty() || !destroy.isEmpty()) {
-            emails.implicit(call, account, new StandardSet(Optional.empty(), Map.of(), update, destroy));
-        }
-        return answer;
+        // One turn for both, so that the answer does not wait for the user's later calls.
+        return call.journal().inTurn(account.user(), () -> {
+            ObjectNode answer = call.journal()
+                    .once(
+                            call,
+                            "",
+                            Plan.class,
+                            () -> plan(call, account, set),
+                            (plan, steps) -> carryOut(call, account, set, plan, steps));
+            JsonNode succeeded = answer.remove(SUCCEEDED);
+            Map<String, ObjectNode> update = new LinkedHashMap<>();
+            onSuccessUpdate.forEach(
+                    (id, patch) -> email(call, succeeded, id).ifPresent(email -> update.put(email, patch)));
+            Set<String> destroy = new LinkedHashSet<>();
+            onSuccessDestroy.forEach(id -> email(call, succeeded, id).ifPresent(destroy::add));
+            if (!update.isEmpty() || !destroy.isEmpty()) {
+                emails.implicit(call, account, new StandardSet(Optional.empty(), Map.of(), update, destroy));
+            }
+            return answer;
+        });
     }
 
     private static Optional<String> email(Call call, JsonNode succeeded, String id) {
