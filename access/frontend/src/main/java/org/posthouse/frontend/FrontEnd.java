@@ -75,6 +75,7 @@ public final class FrontEnd implements AutoCloseable {
     private final HeldAddresses addresses;
     private final Tunnels tunnels = new Tunnels();
     private final Set<SessionRelay> relays = ConcurrentHashMap.newKeySet();
+    private final ResumeQueue resumes = new ResumeQueue();
     private final CountDownLatch closed = new CountDownLatch(1);
 
     private FrontEnd(FrontEndSettings settings, PeerIdentity identity) throws IOException {
@@ -254,7 +255,8 @@ public final class FrontEnd implements AutoCloseable {
                 login.route(),
                 routes,
                 login.home(),
-                new Retained(spools, "session-" + numbers.incrementAndGet()));
+                new Retained(spools, "session-" + numbers.incrementAndGet()),
+                resumes.place());
         relays.add(relay);
         try {
             if (closed.getCount() == 0) {

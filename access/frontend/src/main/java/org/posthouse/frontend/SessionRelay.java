@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -70,10 +69,7 @@ final class SessionRelay {
 
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
 
-    /// Within this time those sessions go on whose clients do not wait for an answer.
-    private static final Duration UNASKED_WITHIN = Duration.ofSeconds(1);
-
-    /// A client that has said nothing for so long before its owner was lost waits for mail (IDLE), if for anything.
+    /// A client whose command has had a reply, and then nothing for so long, waits for mail (IDLE).
     private static final Duration WAITS_FOR_MAIL = Duration.ofSeconds(1);
 
     /// Between two looks whether a client that has said its last word still waits.
@@ -86,6 +82,7 @@ final class SessionRelay {
     private final UserHome home;
     private final Routes routes;
     private final Retained retained;
+    private final ResumeQueue.Place queued;
     private final AtomicReference<String> ending = new AtomicReference<>();
     private final CountDownLatch over = new CountDownLatch(1);
     private final ReentrantLock sending = new ReentrantLock();
@@ -115,7 +112,9 @@ final class SessionRelay {
     private Link link; // to the owner
     private long settled; // when the owner had the session
     private long sent; // bytes of it
+    private long heard; // when the owner last told the client something
     private long lostSince;
+    private String lostFrom; // the node, and why
     private long notice; // to the client, next
     private Duration pause = SAME_OWNER_PAUSE;
     private long toldOf; // an answer of which the owner is told that the client has it
@@ -138,7 +137,8 @@ final class SessionRelay {
             Route route,
             Routes routes,
             UserHome home,
-            Retained retained)
+            Retained retained,
+            ResumeQueue.Place queued)
             throws IOException {
         this.client = handedOver.client();
         this.owner = handedOver.to().owner();
@@ -149,10 +149,12 @@ final class SessionRelay {
         this.routes = routes;
         this.home = home;
         this.retained = retained;
+        this.queued = queued;
         retained.append(handedOver.early(), handedOver.early().length);
         link = routes.link(route).orElse(null);
         settled = System.nanoTime();
         said = settled;
+        heard = settled;
     }
 
     /// Relays until the session is over. The client's connection is the caller's to close, if it is not closed yet.
@@ -167,6 +169,7 @@ final class SessionRelay {
             Thread.ofVirtual().name(protocol.name() + " of " + client.remote()).start(this::fromClient);
             toClient();
         } finally {
+            queued.leave();
             owner.close();
             DeflateDuplex deflated = compressed;
             if (deflated != null) {
@@ -193,6 +196,7 @@ final class SessionRelay {
     void end(String reason) {
         if (ending.compareAndSet(null, reason)) {
             owner.reset(reason);
+            LockSupport.unpark(reader);
         }
     }
 
@@ -398,6 +402,7 @@ final class SessionRelay {
 
     private void told(SessionUpdate update) throws IOException {
         token = token.after(update);
+        heard = System.nanoTime();
         answered = token.answered();
         retained.drop(token.consumed());
         if (answered - toldOf >= ANSWERS_EACH) {
@@ -412,11 +417,13 @@ final class SessionRelay {
     private void settle(SessionUpdate update) throws IOException {
         ticket = text(update);
         if (lost) {
+            queued.leave();
             log.info(
-                    "Session of {} resumed on {} after {} ms.",
+                    "Session of {} resumed on {} after {} ms; it had lost {}",
                     client.remote(),
                     route.node(),
-                    (System.nanoTime() - lostSince) / 1_000_000);
+                    (System.nanoTime() - lostSince) / 1_000_000,
+                    lostFrom);
             lost = false;
             settled = System.nanoTime();
             owner.readTimeout(Duration.ZERO);
@@ -436,6 +443,7 @@ final class SessionRelay {
 
     private void write(byte[] bytes) throws IOException {
         asker.answered();
+        queued.leave(); // a client that does not read must not hold up other sessions
         telling.lock();
         try {
             client.output().write(bytes);
@@ -452,31 +460,35 @@ final class SessionRelay {
     /// @return false if the session is over
     private boolean moveOn(LostException why) throws IOException {
         owner.reset("session resumed elsewhere");
+        queued.leave();
         if (!lost) {
             lost = true;
             lostSince = System.nanoTime();
             suspect(why);
             notice = lostSince + NOTICE.toNanos();
             pause = SAME_OWNER_PAUSE;
-            log.info("The session of {} lost its owner {}: {}", client.remote(), route.node(), why.getMessage());
+            lostFrom = route.node() + ": " + why.getMessage();
+            log.debug("The session of {} lost its owner {}", client.remote(), lostFrom);
         }
         Route tried = route;
         try {
             while (mayWait()) {
                 long seen = routes.changes();
                 boolean moving = String.valueOf(why.getMessage()).endsWith(SessionService.MOVING);
-                boolean moved =
-                        (moving || System.nanoTime() - lostSince > LONGEST_PAUSE.toNanos()) && home.follow(moving);
-                if (!moved && routes.newest(tried)) { // what was tried before was in vain
-                    routes.await(seen, moving ? MOVING_PAUSE : pause);
+                long retry = System.nanoTime() + (moving ? MOVING_PAUSE : pause).toNanos();
+                if (!moving && !awaitTurn()) {
+                    continue;
+                }
+                boolean inVain = routes.newest(tried);
+                boolean overdue = inVain && System.nanoTime() - lostSince > LONGEST_PAUSE.toNanos();
+                boolean moved = (moving || overdue) && home.follow(moving);
+                if (inVain && !moved) {
+                    routes.await(seen, Duration.ofNanos(retry - System.nanoTime()));
                 }
                 Optional<Route> newest = routes.route(home.virtualServer());
                 boolean another = newest.isPresent() && !newest.get().equals(tried);
                 pause = another ? FIRST_PAUSE : OwnerLogin.shorter(pause.multipliedBy(2), LONGEST_PAUSE);
                 tried = newest.orElse(tried);
-                if (another && !moved) {
-                    letOthersGoFirst();
-                }
                 Optional<Link> link = newest.flatMap(routes::link);
                 if (link.isPresent() && attach(newest.get(), link.get())) {
                     return true;
@@ -501,19 +513,26 @@ final class SessionRelay {
         return line == null ? token : token.after(line).inside(line.bytes(), sent);
     }
 
-    /// A new owner takes over thousands of sessions at once. Those whose clients wait for an answer go first; the
-    /// others when their clients say something, or a little later.
-    private void letOthersGoFirst() {
-        long until = System.nanoTime() + ThreadLocalRandom.current().nextLong(UNASKED_WITHIN.toNanos());
-        for (long left = 1; left > 0 && !asksNow() && ending.get() == null; ) {
-            left = until - System.nanoTime();
+    /// Waits in the [ResumeQueue], unless or until the client waits for an answer.
+    ///
+    /// @return false if a notice or a farewell is due first
+    private boolean awaitTurn() throws InterruptedException {
+        while (!asksNow() && !queued.tryTurn(home.virtualServer())) {
+            long left = notice - System.nanoTime();
+            if (left < 0 || ending.get() != null) {
+                return false;
+            }
             LockSupport.parkNanos(this, left);
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
         }
+        return true;
     }
 
     private boolean asksNow() {
-        boolean saidLately = said - lostSince + WAITS_FOR_MAIL.toNanos() > 0;
-        return longLine != null || (saidLately && retained.length() > 0);
+        boolean active = said - heard > 0 || lostSince - heard < WAITS_FOR_MAIL.toNanos();
+        return longLine != null || (active && retained.length() > 0);
     }
 
     /// Whether the client still waits; it is told now and then that it does.

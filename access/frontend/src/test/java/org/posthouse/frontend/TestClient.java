@@ -35,6 +35,11 @@ final class TestClient implements AutoCloseable {
         out = socket.getOutputStream();
     }
 
+    /// Its address and port, as an opening names them.
+    String address() {
+        return socket.getLocalAddress().getHostAddress() + ":" + socket.getLocalPort();
+    }
+
     /// Goes over to TLS.
     TlsClient startTls() throws IOException, GeneralSecurityException {
         TlsClient tls = TlsClient.over(socket, "TLSv1.3");
