@@ -17,8 +17,10 @@ import java.nio.channels.ReadableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.Provider;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.crypto.spec.SecretKeySpec;
@@ -86,9 +88,13 @@ public final class BackupKey {
     }
 
     OutputStream encrypting(OutputStream out) throws IOException {
+        return encrypting(out, SodiumCipher.PROVIDER);
+    }
+
+    /// @param cipher empty for the JDK's
+    OutputStream encrypting(OutputStream out, Optional<Provider> cipher) throws IOException {
         try {
-            return Channels.newOutputStream(SodiumCipher.PROVIDER
-                    .map(StandardEncryptingChannelFactory::new)
+            return Channels.newOutputStream(cipher.map(StandardEncryptingChannelFactory::new)
                     .orElseGet(StandardEncryptingChannelFactory::new)
                     .newEncryptingChannel(
                             Channels.newChannel(out),
@@ -99,10 +105,13 @@ public final class BackupKey {
     }
 
     InputStream decrypting(ReadableByteChannel in) throws IOException {
+        return decrypting(in, SodiumCipher.PROVIDER);
+    }
+
+    InputStream decrypting(ReadableByteChannel in, Optional<Provider> cipher) throws IOException {
         try {
             RecipientStanzaReader identity = X25519RecipientStanzaReaderFactory.newRecipientStanzaReader(secret);
-            return Channels.newInputStream(SodiumCipher.PROVIDER
-                    .map(StandardDecryptingChannelFactory::new)
+            return Channels.newInputStream(cipher.map(StandardDecryptingChannelFactory::new)
                     .orElseGet(StandardDecryptingChannelFactory::new)
                     .newDecryptingChannel(in, List.of(identity)));
         } catch (GeneralSecurityException e) {

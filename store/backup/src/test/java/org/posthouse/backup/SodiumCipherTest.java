@@ -12,7 +12,10 @@ import java.io.OutputStream;
 import java.lang.foreign.FunctionDescriptor;
 import java.nio.channels.Channels;
 import java.security.GeneralSecurityException;
+import java.security.Provider;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
@@ -79,14 +82,20 @@ class SodiumCipherTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, CHUNK - 1, CHUNK, CHUNK + 1, 3 * CHUNK})
-    void filesOfWholeAndPartialChunksAreReadBack(int length) throws IOException {
+    void filesOfEitherCipherAreReadByBoth(int length) throws IOException {
         BackupKey key = BackupKey.generate();
-        var sealed = new ByteArrayOutputStream();
-        try (OutputStream out = key.encrypting(sealed)) {
-            out.write(bytes(length));
-        }
-        try (InputStream in = key.decrypting(Channels.newChannel(new ByteArrayInputStream(sealed.toByteArray())))) {
-            assertThat(in.readAllBytes()).isEqualTo(bytes(length));
+        List<Optional<Provider>> ciphers = List.of(SodiumCipher.PROVIDER, Optional.empty());
+        for (Optional<Provider> writer : ciphers) {
+            var sealed = new ByteArrayOutputStream();
+            try (OutputStream out = key.encrypting(sealed, writer)) {
+                out.write(bytes(length));
+            }
+            for (Optional<Provider> reader : ciphers) {
+                var file = Channels.newChannel(new ByteArrayInputStream(sealed.toByteArray()));
+                try (InputStream in = key.decrypting(file, reader)) {
+                    assertThat(in.readAllBytes()).isEqualTo(bytes(length));
+                }
+            }
         }
     }
 
