@@ -24,13 +24,11 @@ final class ResumeQueue {
     /// One session's place, at first outside the queue.
     final class Place {
         private volatile Line line;
-        private boolean turn;
+        private volatile boolean turn;
         private Thread thread;
 
         /// Joins the queue if it has not yet. The calling thread is unparked when its turn comes.
-        ///
-        /// @return whether it has the turn, which lasts until [#leave]
-        boolean tryTurn(String virtualServer) {
+        void join(String virtualServer) {
             lock.lock();
             try {
                 if (line == null) {
@@ -39,10 +37,14 @@ final class ResumeQueue {
                     line.waiting.add(this);
                     advance(line);
                 }
-                return turn;
             } finally {
                 lock.unlock();
             }
+        }
+
+        /// Whether its turn has come, which lasts until [#leave]. Takes no lock, since that could use up an unpark.
+        boolean hasTurn() {
+            return turn;
         }
 
         /// Gives up the turn or the place, if it has one.

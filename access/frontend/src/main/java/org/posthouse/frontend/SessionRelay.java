@@ -201,8 +201,9 @@ final class SessionRelay {
     }
 
     private void leaveIfDeposed() {
+        LinkStream stream = owner; // before the route, or the next owner's stream could be reset
         if (!routes.newest(route)) {
-            owner.reset("another node owns " + route.virtualServer() + " now");
+            stream.reset("another node owns " + route.virtualServer() + " now");
         }
     }
 
@@ -242,6 +243,7 @@ final class SessionRelay {
             asker.answered();
         }
         clientEnded = true;
+        LockSupport.unpark(reader);
         passOn(owner);
         noticeWhetherGone();
     }
@@ -513,11 +515,12 @@ final class SessionRelay {
         return line == null ? token : token.after(line).inside(line.bytes(), sent);
     }
 
-    /// Waits in the [ResumeQueue], unless or until the client waits for an answer.
+    /// Waits in the [ResumeQueue], unless or until the client waits for an answer or hangs up.
     ///
     /// @return false if a notice or a farewell is due first
     private boolean awaitTurn() throws InterruptedException {
-        while (!asksNow() && !queued.tryTurn(home.virtualServer())) {
+        queued.join(home.virtualServer());
+        while (!asksNow() && !clientEnded && !queued.hasTurn()) {
             long left = notice - System.nanoTime();
             if (left < 0 || ending.get() != null) {
                 return false;

@@ -309,7 +309,7 @@ class FrontEndTest {
     }
 
     @Test
-    void idleSessionsResumeAFewAtATimeAndACommandOvertakesThem() throws Exception {
+    void idleSessionsResumeAFewAtATimeUnlessTheirClientsAskOrLeave() throws Exception {
         n1.tell("vs1 1-10 n1");
         startFrontEnd();
         Map<String, TestClient> waiting = idleClients();
@@ -322,6 +322,9 @@ class FrontEndTest {
         TestClient asking = waiting.values().iterator().next();
         asking.send("w NOOP");
         assertThat(waiting.remove(n2.logins.take().field("remote"))).isSameAs(asking);
+        TestClient leaving = waiting.values().iterator().next();
+        leaving.finish();
+        assertThat(waiting.remove(n2.logins.take().field("remote"))).isSameAs(leaving);
         assertThat(n2.logins).isEmpty();
 
         n2.passwordChecked.complete(null);
