@@ -53,21 +53,7 @@ final class SessionRelay {
     /// The owner ends idle sessions after 30 minutes (RFC 3501 section 5.4); this only ends what that does not.
     private static final Duration CLIENT_SILENCE = Duration.ofMinutes(40);
 
-    /// How long a session waits for an owner (docs/design/sessions.md), and how often its client is told so.
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
-
-    private static final Duration NOTICE = Duration.ofSeconds(20);
     private static final Duration TICKET_WITHIN = Duration.ofSeconds(10);
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
-
-    /// Before the owner that was just lost is tried again. Mostly another one is about to come, and says so; a
-    /// thousand sessions that ask the old one meanwhile take the time that the new one needs.
-    private static final Duration SAME_OWNER_PAUSE = Duration.ofMillis(200);
-
-    /// Between two tries while the user's mail changes its virtual server.
-    private static final Duration MOVING_PAUSE = Duration.ofMillis(30);
-
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
 
     /// A client whose command has had a reply, and then nothing for so long, waits for mail (IDLE).
     private static final Duration WAITS_FOR_MAIL = Duration.ofSeconds(1);
@@ -113,10 +99,7 @@ final class SessionRelay {
     private long settled; // when the owner had the session
     private long sent; // bytes of it
     private long heard; // when the owner last told the client something
-    private long lostSince;
-    private String lostFrom; // the node, and why
-    private long notice; // to the client, next
-    private Duration pause = SAME_OWNER_PAUSE;
+    private Outage outage; // while `lost`
     private long toldOf; // an answer of which the owner is told that the client has it
 
     /// The owner is lost, or cannot go on with the session at the moment.
@@ -424,8 +407,8 @@ final class SessionRelay {
                     "Session of {} resumed on {} after {} ms; it had lost {}",
                     client.remote(),
                     route.node(),
-                    (System.nanoTime() - lostSince) / 1_000_000,
-                    lostFrom);
+                    outage.length().toMillis(),
+                    outage.cause());
             lost = false;
             settled = System.nanoTime();
             owner.readTimeout(Duration.ZERO);
@@ -465,31 +448,26 @@ final class SessionRelay {
         queued.leave();
         if (!lost) {
             lost = true;
-            lostSince = System.nanoTime();
+            outage = new Outage(route.node() + ": " + why.getMessage());
             suspect(why);
-            notice = lostSince + NOTICE.toNanos();
-            pause = SAME_OWNER_PAUSE;
-            lostFrom = route.node() + ": " + why.getMessage();
-            log.debug("The session of {} lost its owner {}", client.remote(), lostFrom);
+            log.debug("The session of {} lost its owner {}", client.remote(), outage.cause());
         }
         Route tried = route;
         try {
             while (mayWait()) {
                 long seen = routes.changes();
                 boolean moving = String.valueOf(why.getMessage()).endsWith(SessionService.MOVING);
-                long retry = System.nanoTime() + (moving ? MOVING_PAUSE : pause).toNanos();
+                long retry = outage.nextTry(moving);
                 if (!moving && !awaitTurn()) {
                     continue;
                 }
                 boolean inVain = routes.newest(tried);
-                boolean overdue = inVain && System.nanoTime() - lostSince > LONGEST_PAUSE.toNanos();
-                boolean moved = (moving || overdue) && home.follow(moving);
+                boolean moved = (moving || (inVain && outage.overdue())) && home.follow(moving);
                 if (inVain && !moved) {
                     routes.await(seen, Duration.ofNanos(retry - System.nanoTime()));
                 }
                 Optional<Route> newest = routes.route(home.virtualServer());
-                boolean another = newest.isPresent() && !newest.get().equals(tried);
-                pause = another ? FIRST_PAUSE : OwnerLogin.shorter(pause.multipliedBy(2), LONGEST_PAUSE);
+                outage.tried(newest.isPresent() && !newest.get().equals(tried));
                 tried = newest.orElse(tried);
                 Optional<Link> link = newest.flatMap(routes::link);
                 if (link.isPresent() && attach(newest.get(), link.get())) {
@@ -504,7 +482,7 @@ final class SessionRelay {
 
     private void suspect(LostException why) {
         if (link != null && !why.saidSo && retained.length() > 0) {
-            Duration took = Duration.ofNanos(lostSince - Math.max(settled, said));
+            Duration took = Duration.ofNanos(outage.since() - Math.max(settled, said));
             suspicion.lost(link, place().encode(), token.consumed() + retained.length(), took);
         }
     }
@@ -521,7 +499,7 @@ final class SessionRelay {
     private boolean awaitTurn() throws InterruptedException {
         queued.join(home.virtualServer());
         while (!asksNow() && !clientEnded && !queued.hasTurn()) {
-            long left = notice - System.nanoTime();
+            long left = outage.nanosToNotice();
             if (left < 0 || ending.get() != null) {
                 return false;
             }
@@ -534,7 +512,7 @@ final class SessionRelay {
     }
 
     private boolean asksNow() {
-        boolean active = said - heard > 0 || lostSince - heard < WAITS_FOR_MAIL.toNanos();
+        boolean active = said - heard > 0 || outage.since() - heard < WAITS_FOR_MAIL.toNanos();
         return longLine != null || (active && retained.length() > 0);
     }
 
@@ -551,13 +529,12 @@ final class SessionRelay {
             bye(true, ending.get());
             return false;
         }
-        long now = System.nanoTime();
-        if (now - lostSince > PATIENCE.toNanos()) {
+        if (outage.tooLong()) {
             bye(true, "The server of these mailboxes was lost and does not come back, try later");
             return false;
         }
-        if (now - notice > 0) {
-            notice = now + NOTICE.toNanos();
+        if (outage.nanosToNotice() < 0) {
+            outage.noticeSent();
             notice("Waiting for the server of these mailboxes");
         }
         return true;

@@ -3,137 +3,30 @@ package org.posthouse.frontend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumMap;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.cluster.Certificates;
 import org.posthouse.cluster.ClientProtocol.Port;
 import org.posthouse.imap.ImapSettings;
-import org.posthouse.link.Authority;
-import org.posthouse.link.LinkSettings;
 import org.posthouse.link.Opening;
 import org.posthouse.link.PeerIdentity;
-import org.posthouse.smtp.RemoteReception;
 import org.posthouse.smtp.SmtpOptions;
 import org.posthouse.testkit.ScramClient;
 import org.posthouse.testkit.TlsClient;
 import org.posthouse.testkit.Wait;
-import org.posthouse.wire.Balancers;
-import org.posthouse.wire.Listener;
 import org.posthouse.wire.TlsIdentity;
 
 /// A real front end between clients and nodes that are fakes.
 @Timeout(60)
-class FrontEndTest {
-    @TempDir
-    private Path folder;
-
-    private Authority authority;
-    private FakeNode n1;
-    private FakeNode n2;
-    private FrontEnd frontEnd;
-    private final List<AutoCloseable> open = new ArrayList<>();
-
-    @BeforeEach
-    void start() throws IOException {
-        authority = Authority.create(folder.resolve("ca"), "test");
-        n1 = new FakeNode("n1", identity("node:n1"));
-        n2 = new FakeNode("n2", identity("node:n2"));
-        for (FakeNode node : List.of(n1, n2)) {
-            node.directory.put("user1@example.org", "vs1");
-        }
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        for (AutoCloseable each : open) {
-            each.close();
-        }
-        if (frontEnd != null) {
-            frontEnd.close();
-        }
-        n1.close();
-        n2.close();
-    }
-
-    private PeerIdentity identity(String peer) throws IOException {
-        Path files = folder.resolve(peer.replace(':', '-'));
-        authority.issuePeer(peer, List.of("127.0.0.1"), files);
-        return PeerIdentity.load(files);
-    }
-
-    private void startFrontEnd(Duration patience) throws IOException {
-        Path key = folder.resolve("server.key");
-        Path chain = folder.resolve("server.pem");
-        authority.issueServer(List.of("localhost"), key, chain);
-        Map<Port, InetSocketAddress> listeners = new EnumMap<>(Port.class);
-        for (Port port : Port.values()) {
-            listeners.put(port, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        }
-        frontEnd = FrontEnd.start(
-                new FrontEndSettings(
-                        "f1",
-                        Map.of("n1", n1.address(), "n2", n2.address()),
-                        listeners,
-                        TlsIdentity.load(chain, key),
-                        Listener.Limits.DEFAULT,
-                        Balancers.of(List.of("127.0.0.3")),
-                        LinkSettings.DEFAULT,
-                        folder.resolve("spool"),
-                        SmtpOptions.of("mail.example.org", "example.org"),
-                        ImapSettings.of("f1", true),
-                        patience,
-                        RemoteReception.Patience.DEFAULT,
-                        Duration.ofMillis(100)),
-                identity("front-end:f1"));
-    }
-
-    private void startFrontEnd() throws IOException {
-        startFrontEnd(Wait.PATIENCE);
-    }
-
-    private TestClient connect() throws IOException {
-        TestClient client = new TestClient(frontEnd.address(Port.IMAP).orElseThrow());
-        open.add(client);
-        client.expect("* OK ");
-        return client;
-    }
-
-    private TestClient loggedIn() throws IOException {
-        return loggedIn("user1@example.org");
-    }
-
-    private TestClient loggedIn(String user) throws IOException {
-        TestClient client = connect();
-        client.send("a1 LOGIN " + user + " secret");
-        client.expect("a1 OK ");
-        return client;
-    }
-
-    private static void assertServedBy(TestClient client, String node) throws IOException {
-        client.send("x NOOP");
-        client.expect("x OK from " + node);
-    }
-
+class FrontEndTest extends FrontEndFixture {
     @Test
     void aBalancersClientIsKnownByItsOwnAddress() throws Exception {
         n1.tell("vs1 1-10 n1");
@@ -306,62 +199,6 @@ class FrontEndTest {
                 .containsEntry("virtual-server", "vs1")
                 .doesNotContainKey("secret");
         assertThat(goesOn.field("remote")).startsWith("127.0.0.1:");
-    }
-
-    @Test
-    void idleSessionsResumeAFewAtATimeUnlessTheirClientsAskOrLeave() throws Exception {
-        n1.tell("vs1 1-10 n1");
-        startFrontEnd();
-        Map<String, TestClient> waiting = idleClients();
-        n2.passwordChecked = new CompletableFuture<>();
-        n1.stop();
-        n2.tell("vs1 1-11 n2");
-        for (int i = 0; i < ResumeQueue.AT_ONCE; i++) {
-            waiting.remove(n2.logins.take().field("remote"));
-        }
-        TestClient asking = waiting.values().iterator().next();
-        asking.send("w NOOP");
-        assertThat(waiting.remove(n2.logins.take().field("remote"))).isSameAs(asking);
-        TestClient leaving = waiting.values().iterator().next();
-        leaving.finish();
-        assertThat(waiting.remove(n2.logins.take().field("remote"))).isSameAs(leaving);
-        assertThat(n2.logins).isEmpty();
-
-        n2.passwordChecked.complete(null);
-        asking.expect("w OK from n2");
-        awaitPresented(n2, waiting);
-    }
-
-    @Test
-    void sessionsThatCannotResumeGiveUpTheirTurns() throws Exception {
-        n1.tell("vs1 1-10 n1");
-        startFrontEnd();
-        Map<String, TestClient> clients = idleClients();
-        n2.mood = FakeNode.Mood.NOT_HERE;
-        n2.tell("vs1 1-11 n2");
-        awaitPresented(n2, clients);
-
-        n2.mood = FakeNode.Mood.NEVER;
-        for (TestClient client : clients.values()) {
-            client.expect("* BYE The selected mailbox was deleted");
-        }
-    }
-
-    /// More than may resume at once, by their addresses.
-    private Map<String, TestClient> idleClients() throws IOException {
-        Map<String, TestClient> clients = new HashMap<>();
-        while (clients.size() < 3 * ResumeQueue.AT_ONCE) {
-            TestClient client = loggedIn();
-            clients.put(client.address(), client);
-        }
-        return clients;
-    }
-
-    private static void awaitPresented(FakeNode node, Map<String, TestClient> clients) throws InterruptedException {
-        Set<String> left = new HashSet<>(clients.keySet());
-        while (!left.isEmpty()) {
-            left.remove(node.logins.take().field("remote"));
-        }
     }
 
     /// A client that closes its side alone may wait for its answer; one that has gone is worked for by nobody.
