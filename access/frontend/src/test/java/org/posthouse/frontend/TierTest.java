@@ -8,7 +8,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.EnumMap;
 import java.util.List;
@@ -17,17 +16,12 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.cluster.ClientProtocol.Port;
 import org.posthouse.imap.ImapServer;
 import org.posthouse.imap.ImapSettings;
-import org.posthouse.link.Authority;
 import org.posthouse.link.Opening;
-import org.posthouse.link.PeerIdentity;
 import org.posthouse.session.Login;
 import org.posthouse.session.SessionService;
 import org.posthouse.session.Upstream;
@@ -38,43 +32,9 @@ import org.posthouse.wire.TlsIdentity;
 
 /// A front end as one of several: drained and resumed, and counting with the others.
 @Timeout(60)
-class TierTest {
-    @TempDir
-    private Path folder;
-
-    private Authority authority;
-    private FakeNode n1;
-    private FakeNode n2;
-    private FrontEnd frontEnd;
-    private final List<AutoCloseable> open = new ArrayList<>();
-
-    @BeforeEach
-    void start() throws IOException {
-        authority = Authority.create(folder.resolve("ca"), "test");
-        n1 = new FakeNode("n1", identity("node:n1"));
-        n2 = new FakeNode("n2", identity("node:n2"));
-        for (FakeNode node : List.of(n1, n2)) {
-            node.directory.put("user1@example.org", "vs1");
-        }
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        for (AutoCloseable each : open) {
-            each.close();
-        }
-        frontEnd.close();
-        n1.close();
-        n2.close();
-    }
-
-    private PeerIdentity identity(String peer) throws IOException {
-        Path files = folder.resolve(peer.replace(':', '-'));
-        authority.issuePeer(peer, List.of("127.0.0.1"), files);
-        return PeerIdentity.load(files);
-    }
-
-    private void startFrontEnd() throws IOException {
+class TierTest extends FrontEndFixture {
+    @Override
+    void startFrontEnd() throws IOException {
         Path key = folder.resolve("server.key");
         Path chain = folder.resolve("server.pem");
         authority.issueServer(List.of("localhost"), key, chain);
@@ -92,25 +52,6 @@ class TierTest {
                         SmtpOptions.of("mail.example.org", "example.org"),
                         ImapSettings.of("f1", true)),
                 identity("front-end:f1"));
-    }
-
-    private TestClient connect() throws IOException {
-        TestClient client = new TestClient(frontEnd.address(Port.IMAP).orElseThrow());
-        open.add(client);
-        client.expect("* OK ");
-        return client;
-    }
-
-    private TestClient loggedIn() throws IOException {
-        TestClient client = connect();
-        client.send("a1 LOGIN user1@example.org secret");
-        client.expect("a1 OK ");
-        return client;
-    }
-
-    private static void assertServedBy(TestClient client, String node) throws IOException {
-        client.send("x NOOP");
-        client.expect("x OK from " + node);
     }
 
     @Test
