@@ -15,8 +15,6 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /// A cluster as on machines of its own, each a network namespace on one bridge: made by `cluster create`, grown by
@@ -30,7 +28,6 @@ public final class MachineCluster extends RunningCluster {
 
     private static final Duration READY_LIMIT = Duration.ofMinutes(2);
     private static final Duration ENDED_LIMIT = Duration.ofSeconds(10);
-    private static final Pattern TOKEN = Pattern.compile("posthouse1\\.\\S+");
     private static final int FRONT_ENDS = 2;
     private static final int USERS_EACH = 2;
     private final int nodes;
@@ -318,25 +315,18 @@ public final class MachineCluster extends RunningCluster {
                 List.of(kind, "admit", name, "--dir", operatorFolder().toString()));
         line.addAll(List.of("--at", network.ownAddress()));
         line.addAll(List.of(options));
-        Optional<Supplier<String>> inside = begin(line);
-        Path output = log(folder.resolve("admit-" + name));
-        if (inside.isEmpty()) {
+        AdmitCommand command = () -> {
+            Optional<Supplier<String>> inside = begin(line);
+            if (inside.isPresent()) {
+                return inside.get()::get;
+            }
+            Path output = log(folder.resolve("admit-" + name));
             // A token printed before is good no more.
             Files.deleteIfExists(output);
             start("admit-" + name, List.of(), line);
-        }
-        long deadline = System.nanoTime() + READY_LIMIT.toNanos();
-        String said = "";
-        while (System.nanoTime() - deadline < 0) {
-            said = inside.isPresent() ? inside.get().get() : Files.exists(output) ? Files.readString(output) : "";
-            Matcher token = TOKEN.matcher(said);
-            // Once its line has ended it is whole.
-            if (token.find() && !token.hitEnd()) {
-                return token.group();
-            }
-            pause(Duration.ofMillis(100));
-        }
-        throw new IOException("no token for " + name + ": " + said);
+            return () -> Files.readString(output);
+        };
+        return command.token(name, READY_LIMIT);
     }
 
     private static Path log(Path of) {
