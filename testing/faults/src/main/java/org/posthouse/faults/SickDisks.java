@@ -24,6 +24,7 @@ import picocli.CommandLine.Option;
 final class SickDisks extends Campaign {
     private static final int LEFT_MEGABYTES = 200;
     private static final String SERVER = "vs1";
+    private static final Duration NAMED_WITHIN = Duration.ofMinutes(1);
 
     @Option(
             names = "--full-seconds",
@@ -114,8 +115,12 @@ final class SickDisks extends Campaign {
                         why,
                         after.virtualServer(SERVER).orElseThrow().owner(),
                         SERVER);
+        // A write that meets a hung disk moves the server before the node's probe has judged the disk.
+        String trouble = from + ": disk " + why;
+        var _ = cluster.await("status says " + trouble, NAMED_WITHIN, now -> now.troubles().stream()
+                .anyMatch(listed -> listed.what().contains(trouble)));
         String status = cluster.command("status");
-        report().expect(status.contains(from + ": disk " + why), "status says so: %s", line(status, from + ":"));
+        report().expect(status.contains(trouble), "status says so: %s", line(status, from + ":"));
     }
 
     private void expectTold(MachineCluster cluster, String node) throws IOException {
