@@ -63,6 +63,7 @@ final class SickDisks extends Campaign {
             letPass(Duration.ofSeconds(3));
             cluster.fillDisk(full, LEFT_MEGABYTES);
             expectMoved(cluster, full, "full");
+            expectNamed(cluster, full, "full");
             running.stop();
             report().expect(running.refusals().isEmpty(), "no mail was refused meanwhile: %s", running.refusals());
         }
@@ -95,6 +96,10 @@ final class SickDisks extends Campaign {
         cluster.hangDisk(hanging);
         try {
             expectMoved(cluster, hanging, "slow");
+            // A write that meets a hung disk moves the server before the node's probe has judged the disk.
+            var _ = cluster.await("status names the hung disk", NAMED_WITHIN, now -> now.troubles().stream()
+                    .anyMatch(trouble -> trouble.what().contains(hanging + ": disk slow")));
+            expectNamed(cluster, hanging, "slow");
         } finally {
             cluster.repairDisk(hanging);
         }
@@ -115,12 +120,11 @@ final class SickDisks extends Campaign {
                         why,
                         after.virtualServer(SERVER).orElseThrow().owner(),
                         SERVER);
-        // A write that meets a hung disk moves the server before the node's probe has judged the disk.
-        String trouble = from + ": disk " + why;
-        var _ = cluster.await("status says " + trouble, NAMED_WITHIN, now -> now.troubles().stream()
-                .anyMatch(listed -> listed.what().contains(trouble)));
+    }
+
+    private void expectNamed(MachineCluster cluster, String node, String why) throws IOException {
         String status = cluster.command("status");
-        report().expect(status.contains(trouble), "status says so: %s", line(status, from + ":"));
+        report().expect(status.contains(node + ": disk " + why), "status says so: %s", line(status, node + ":"));
     }
 
     private void expectTold(MachineCluster cluster, String node) throws IOException {
