@@ -179,6 +179,7 @@ public final class Coordinator {
     public static ClusterImage seen(ClusterImage image, Facts facts, long now) {
         Draft draft = new Draft(image, facts, now);
         judgeNodes(draft);
+        Disks.plan(draft);
         recordOpens(draft);
         for (String name : draft.virtualServers()) {
             judgeState(draft, name);

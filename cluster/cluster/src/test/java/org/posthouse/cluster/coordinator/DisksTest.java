@@ -8,6 +8,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Disk;
 import org.posthouse.cluster.DiskTrouble;
 import org.posthouse.cluster.GroupState;
@@ -101,6 +102,18 @@ class DisksTest extends ModelStories {
         assertThat(DiskTrouble.of(later, cluster.image.nodes().get("n2")).map(DiskTrouble::kind))
                 .contains(DiskTrouble.Kind.READ_ONLY);
         assertThat(DiskTrouble.of(later, cluster.image.nodes().get("n3"))).isEmpty();
+    }
+
+    @Test
+    void statusNamesAHungDiskThatCannotBeRecorded() {
+        cluster.disks.put("n2", disk(50_000, 100_000, 6_000, 6_000, ""));
+        HeartbeatTable table = new HeartbeatTable(0);
+        cluster.nodes.values().forEach(node -> table.heard(cluster.heartbeat(node), 0));
+
+        ClusterImage seen = Coordinator.seen(cluster.image, table.facts(0, false), 0);
+
+        assertThat(seen.nodes().get("n2").disk().map(DiskTrouble::kind)).contains(DiskTrouble.Kind.SLOW);
+        assertThat(seen.nodes().get("n3").disk()).isEmpty();
     }
 
     @Test
