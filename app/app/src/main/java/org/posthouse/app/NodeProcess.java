@@ -1,6 +1,7 @@
 package org.posthouse.app;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +34,8 @@ import org.slf4j.LoggerFactory;
 public final class NodeProcess {
     private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
     private static final int EXIT_HALTED = 75;
+    /// How long a halt waits for the log, which may be on a hung disk.
+    private static final Duration LAST_LINE_MAX = Duration.ofSeconds(1);
 
     private final NodeSetup setup;
     private final Optional<Outside> outside;
@@ -159,7 +162,14 @@ public final class NodeProcess {
 
     /// Ends the process at once. It skips the shutdown hooks, because whatever hangs would hang them too.
     public static void halt(String reason) {
-        LOG.error("Halting this process: {}", reason);
-        Runtime.getRuntime().halt(EXIT_HALTED);
+        try {
+            var _ = Thread.ofPlatform()
+                    .start(() -> LOG.error("Halting this process: {}", reason))
+                    .join(LAST_LINE_MAX);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } finally {
+            Runtime.getRuntime().halt(EXIT_HALTED);
+        }
     }
 }

@@ -427,7 +427,7 @@ public final class HostedGroup implements GroupMember, GroupMachine.Events {
     }
 
     /// Empty while this member is out of service.
-    List<Member> members() {
+    public List<Member> members() {
         GroupServer now = running;
         return now == null || closed ? List.of() : now.membership().members();
     }

@@ -249,8 +249,9 @@ public final class Membership {
                 == 1;
     }
 
-    /// Whether this member may become a candidate.
+    /// Whether this member may become a candidate. One that may not refuses no other either.
     void standForElection(boolean allowed) {
+        ((SharedRpc.Share) server.getServerRpc()).heard().barred = !allowed;
         long call = calls.incrementAndGet();
         RaftGroupId id = division.getMemberId().getGroupId();
         try {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -326,6 +327,11 @@ public final class RatisHost implements ReplicationHost {
         CompletableFuture.delayedExecutor(GREET_AFTER_MILLIS, TimeUnit.MILLISECONDS)
                 .execute(() ->
                         groups.values().forEach(group -> group.succession().ifPresent(Succession::keepConnected)));
+    }
+
+    @Override
+    public void yieldTo(Set<String> nodes) {
+        watchdog.yieldTo(nodes);
     }
 
     @Override

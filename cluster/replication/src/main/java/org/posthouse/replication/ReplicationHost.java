@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.UUID;
 
@@ -63,6 +64,10 @@ public interface ReplicationHost extends AutoCloseable {
     /// The process of another node is there again, as this process knows for certain: its members are reached by new
     /// connections, since the old ones may wait for long before they try again. Returns at once.
     void returned(String node);
+
+    /// Says which nodes can write while this node's disk hangs; none if it does not hang. This host then stops leading
+    /// each group in which they have a majority, even an idle one. Returns at once.
+    void yieldTo(Set<String> nodes);
 
     /// Closes a membership and its replica. Deletes the folder if asked to. Blocks until done.
     void leave(GroupName group, boolean deleteFolder) throws IOException;

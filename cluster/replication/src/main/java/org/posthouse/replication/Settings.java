@@ -45,11 +45,10 @@ public record Settings(
     public record Tls(
             KeyManager key, X509TrustManager authority, Function<X509Certificate, Optional<String>> refusal) {}
 
-    /// Told of a leader that the host found gray: leading, with work waiting, and getting nothing done. Called on the
-    /// watchdog's thread, which holds no lock.
+    /// Told of a leader that the host found gray: leading, but unable to get work done. The caller holds no lock.
     public interface GrayOwner {
 
-        /// The group's leader here makes no progress; the host makes it step down now.
+        /// The group's leader here makes no progress; the host makes it step down now. This call may block.
         void gray(GroupName group, String reason);
 
         /// It still leads after [RaftLimits.Gray#haltAfter]. Nobody outside can depose it: end the process.

@@ -357,6 +357,9 @@ public final class SharedRpc implements ServerFactory {
         /// Until when ([System#nanoTime]) it asks for no pre-vote; see [StartingMember].
         volatile long heldUntil = System.nanoTime();
 
+        /// Whether it is stalled, and so does not stand for election.
+        volatile boolean barred;
+
         /// See [BacklogWatch#admits].
         public volatile Function<AppendEntriesRequestProto, BacklogWindow.Admission> admission =
                 _ -> BacklogWindow.Admission.ACCEPT;
@@ -527,6 +530,10 @@ public final class SharedRpc implements ServerFactory {
             admit(request.getServerRequest(), request.getServerRequest().getRequestorId(), true);
         }
         RequestVoteReplyProto reply = receiver.server().requestVote(request);
+        if (receiver.heard().barred && !reply.getServerReply().getSuccess()) {
+            // In Ratis, a refusal from a higher priority defeats a candidate that has a majority.
+            throw new IOException(node + " is stalled and abstains");
+        }
         receiver.heard().answered(request, reply);
         return reply;
     }

@@ -278,7 +278,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /// @param preferred how many have the higher priority: in a storage group two, its owner and its heir
-    TestCluster formed(int count, int preferred) throws IOException {
+    public TestCluster formed(int count, int preferred) throws IOException {
         List<Node> made = new ArrayList<>();
         for (int i = 1; i <= count; i++) {
             made.add(add("n" + i));

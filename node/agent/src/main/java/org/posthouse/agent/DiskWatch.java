@@ -5,11 +5,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.posthouse.cluster.Disk;
+import org.posthouse.cluster.heartbeat.Facts;
 import org.posthouse.cluster.heartbeat.HeartbeatTable;
 import org.posthouse.replication.health.DeniedFile;
 import org.posthouse.replication.health.DiskCheck;
@@ -35,6 +39,10 @@ final class DiskWatch implements AutoCloseable {
     private static final long TURN_MILLIS_MAX = 300;
     /// Every third heartbeat goes to all nodes.
     private static final long ANNOUNCE_MILLIS = 4 * HeartbeatTable.HEARTBEAT_MILLIS;
+    /// A node whose test writes take less than this can replace one whose disk hangs.
+    private static final long PROMPT_MILLIS = 1_000;
+    /// By then each node on the same disk has begun a write of its own, and has reported that it is not prompt.
+    private static final long HUNG_MILLIS = WRITE_EACH * LOOK_MILLIS + PROMPT_MILLIS + 2 * ANNOUNCE_MILLIS;
 
     private final Path folder;
     private final LongSupplier millis;
@@ -74,6 +82,22 @@ final class DiskWatch implements AutoCloseable {
                 Math.max(disk.writeMillis(), hanging),
                 Math.max(disk.worstMillis(), hanging),
                 fatal.orElse(disk.failure())));
+    }
+
+    /// Whether the write under way counted as hung at the last [#told]. For the same thread.
+    boolean hangs() {
+        return waited >= HUNG_MILLIS;
+    }
+
+    /// The nodes whose test writes succeed promptly.
+    static Set<String> writable(Collection<Facts.Heartbeat> heard) {
+        return heard.stream()
+                .filter(heartbeat -> heartbeat
+                        .disk()
+                        .filter(disk -> disk.failure().isEmpty() && disk.writeMillis() < PROMPT_MILLIS)
+                        .isPresent())
+                .map(Facts.Heartbeat::node)
+                .collect(Collectors.toSet());
     }
 
     /// The node is about to halt for this failure. Returns when heartbeats have had the time to tell the others.

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Executors;
@@ -360,6 +361,7 @@ public final class NodeAgent implements AutoCloseable {
                         formatHold.level(),
                         leases.say(groups))
                 .with(disk.told());
+        host.yieldTo(disk.hangs() ? DiskWatch.writable(heartbeats.peers().values()) : Set.of());
         return reach.addTo(heartbeat, image(), links, host);
     }
 
@@ -404,7 +406,7 @@ public final class NodeAgent implements AutoCloseable {
                 new Settings.GrayOwner() {
                     @Override
                     public void gray(GroupName group, String reason) {
-                        LOG.error("{}: {}; this node steps down. Check its disk.", group, reason);
+                        LOG.error("{}: this leader is stalled, {}; stepping down. Check its disk.", group, reason);
                     }
 
                     @Override

@@ -12,10 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.cluster.Disk;
+import org.posthouse.cluster.heartbeat.Facts;
 import org.posthouse.replication.health.DeniedFile;
 import org.posthouse.replication.health.DiskCheck;
 import org.posthouse.testkit.Processes;
@@ -120,8 +122,28 @@ class DiskWatchTest {
         assertThat(watch.waited()).isEqualTo(1_500);
         millis.addAndGet(60_000);
         assertThat(watch.waited()).as("the process was stopped").isEqualTo(1_800);
+        while (watch.waited() < 7_200) {
+            assertThat(watch.hangs()).isFalse();
+            millis.addAndGet(150);
+        }
+        assertThat(watch.hangs()).isTrue();
         Files.newInputStream(pipe).close();
         looking.join();
         assertThat(watch.waited()).isZero();
+        assertThat(watch.hangs()).isFalse();
+    }
+
+    @Test
+    void onlyNodesThatWritePromptlyReplaceAHungOne() {
+        List<Facts.Heartbeat> heard = List.of(
+                heartbeat("hung", new Disk(1, 2, 1_000, 1_000, "")),
+                heartbeat("read-only", new Disk(1, 2, 0, 0, Disk.READ_ONLY)),
+                heartbeat("starting", null),
+                heartbeat("well", new Disk(1, 2, 3, 4_000, "")));
+        assertThat(DiskWatch.writable(heard)).containsExactly("well");
+    }
+
+    private static Facts.Heartbeat heartbeat(String node, Disk disk) {
+        return new Facts.Heartbeat(node, 1, 1, 0, new TreeMap<>(), Disk.LEVEL, null).with(Optional.ofNullable(disk));
     }
 }

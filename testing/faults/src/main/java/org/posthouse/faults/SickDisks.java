@@ -19,12 +19,12 @@ import picocli.CommandLine.Option;
         description =
                 "The owner's disk fills up to a limit: vs1 moves, and no mail is refused. Then to the last byte, and is"
                         + " freed: the node is as good as before, also when another is lost at once. Then an owner's"
-                        + " disk hangs while nobody writes. Each node is a machine in a network namespace, with a"
-                        + " disk of its own (root).")
+                        + " disk hangs while nobody writes, and then the coordinator's. Each node is a machine in a"
+                        + " network namespace, with a disk of its own (root).")
 final class SickDisks extends Campaign {
     private static final int LEFT_MEGABYTES = 200;
     private static final String SERVER = "vs1";
-    private static final Duration NAMED_WITHIN = Duration.ofMinutes(1);
+    private static final Duration HUNG_LIMIT = Duration.ofSeconds(30);
 
     @Option(
             names = "--full-seconds",
@@ -62,7 +62,7 @@ final class SickDisks extends Campaign {
         try (Load running = Load.start(cluster, ledger, load.pace(), seed())) {
             letPass(Duration.ofSeconds(3));
             cluster.fillDisk(full, LEFT_MEGABYTES);
-            expectMoved(cluster, full, "full");
+            expectMoved(cluster, full, "full", SAFE_LIMIT);
             expectNamed(cluster, full, "full");
             running.stop();
             report().expect(running.refusals().isEmpty(), "no mail was refused meanwhile: %s", running.refusals());
@@ -86,29 +86,52 @@ final class SickDisks extends Campaign {
             ClusterStatus two = cluster.await(
                     "two of three go on without " + lost,
                     SAFE_LIMIT,
-                    now -> now.online() && now.cluster().quorum().held());
+                    now -> now.online()
+                            && now.cluster().quorum().held()
+                            && now.cluster().quorum().alive() == 2);
             report().expect(two.online(), "%s is lost too, and %s is online", lost, SERVER);
             cluster.startNode(lost);
             awaitSafe(cluster);
             running.stop();
         }
-        String hanging = awaitSafe(cluster).virtualServer(SERVER).orElseThrow().owner();
-        cluster.hangDisk(hanging);
-        try {
-            expectMoved(cluster, hanging, "slow");
-            // A write that meets a hung disk moves the server before the node's probe has judged the disk.
-            var _ = cluster.await("status names the hung disk", NAMED_WITHIN, now -> now.troubles().stream()
-                    .anyMatch(trouble -> trouble.what().contains(hanging + ": disk slow")));
-            expectNamed(cluster, hanging, "slow");
-        } finally {
-            cluster.repairDisk(hanging);
-        }
+        String owner = awaitSafe(cluster).virtualServer(SERVER).orElseThrow().owner();
+        whileHung(cluster, owner, node -> expectMoved(cluster, node, "slow", HUNG_LIMIT));
+        String coordinator = awaitSafe(cluster).cluster().coordinator();
+        whileHung(cluster, coordinator, node -> expectAnotherCoordinator(cluster, node));
         var _ = expectKept(cluster, ledger);
     }
 
-    private void expectMoved(MachineCluster cluster, String from, String why) throws IOException {
+    private void whileHung(MachineCluster cluster, String node, NamedAction check) throws IOException {
+        cluster.hangDisk(node);
+        try {
+            check.act(node);
+            // A write that meets a hung disk moves the server before the node's probe has judged the disk.
+            var _ = cluster.await("status names the hung disk", HUNG_LIMIT, now -> namesSlowDisk(now, node));
+            expectNamed(cluster, node, "slow");
+        } finally {
+            cluster.repairDisk(node);
+        }
+        var _ = cluster.await("the disk is well again", SAFE_LIMIT, now -> !namesSlowDisk(now, node));
+    }
+
+    private static boolean namesSlowDisk(ClusterStatus status, String node) {
+        return status.troubles().stream().anyMatch(trouble -> trouble.what().contains(node + ": disk slow"));
+    }
+
+    private void expectAnotherCoordinator(MachineCluster cluster, String from) throws IOException {
         long begun = System.nanoTime();
-        ClusterStatus after = cluster.await(SERVER + " elsewhere", SAFE_LIMIT, now -> now.virtualServer(SERVER)
+        ClusterStatus after = cluster.await("another coordinator", HUNG_LIMIT, now -> now.nodes().stream()
+                .map(ClusterStatus.Node::name)
+                .anyMatch(
+                        node -> !node.equals(from) && node.equals(now.cluster().coordinator())));
+        report().say(
+                        "%.1f s after the disk of %s hung, %s is the coordinator",
+                        (System.nanoTime() - begun) / 1e9, from, after.cluster().coordinator());
+    }
+
+    private void expectMoved(MachineCluster cluster, String from, String why, Duration limit) throws IOException {
+        long begun = System.nanoTime();
+        ClusterStatus after = cluster.await(SERVER + " elsewhere", limit, now -> now.virtualServer(SERVER)
                 .filter(VirtualServer::online)
                 .filter(server -> !server.owner().equals(from))
                 .isPresent());

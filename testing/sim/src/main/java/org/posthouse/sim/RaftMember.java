@@ -247,6 +247,9 @@ final class RaftMember {
         if (!request.pre() && node.diskHangs()) {
             return; // The vote cannot be forced: it is not given.
         }
+        if (barred && !granted) {
+            return; // A stalled member abstains.
+        }
         long term = disk.term();
         reply(request.candidate(), there -> there.onVote(request, self(), granted, term));
     }

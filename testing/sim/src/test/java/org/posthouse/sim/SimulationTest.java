@@ -88,21 +88,20 @@ class SimulationTest {
         APPLIES_STALE_CHANGES     | SAME_IMAGE_AT_THE_SAME_VERSION | ANY     | 240 | 8
         WITNESS_PURGES_EARLY      | WITNESS_KEEPS_WHAT_IS_NEEDED   | WITNESS | 30  | 22
         WITNESS_GIVES_SNAPSHOT    | LOGS_AGREE                     | WITNESS | 140 | 295
-        EMPTIED_VOTE_COSTS_REPLICA | ONLINE_WHEN_ALLOWED         | THREE   | 100 | 44
+        EMPTIED_VOTE_COSTS_REPLICA | ONLINE_WHEN_ALLOWED         | ANY     | 100 | 23
         HOLDER_IGNORES_SUSPENSION | ONE_HOLDER_AT_A_TIME           | SHARED  | 70  | 66
         ANSWERS_WITHOUT_HOLDING   | SEALED_AWAY_ANSWERS_NOTHING    | SHARED  | 70  | 89
         TAKER_TRUSTS_ITS_LOCK     | ONE_HOLDER_AT_A_TIME           | SHARED  | 140 | 313
         """)
     void everyMistakeMadeOnPurposeIsNoticed(Mistake mistake, Invariant by, With with, int seedsMax, long likely) {
         List<Long> seeds = LongStream.iterate(0, seed -> seed + 1)
-                .filter(seed -> with.plays(size(seed, with)))
+                .filter(seed -> with.plays(size(seed)))
                 .limit(seedsMax)
                 .boxed()
                 .toList();
         Set<Invariant> said = new ConcurrentSkipListSet<>();
         Predicate<Long> tells = seed -> {
-            Optional<Invariant> broken = Run.play(
-                            seed, size(seed, with), SeedRuns.MILLIS, EnumSet.of(mistake), new Story(0))
+            Optional<Invariant> broken = Run.play(seed, size(seed), SeedRuns.MILLIS, EnumSet.of(mistake), new Story(0))
                     .broken();
             broken.ifPresent(said::add);
             return broken.equals(Optional.of(by));
@@ -117,21 +116,19 @@ class SimulationTest {
         System.out.printf("%s is noticed by seed %d now%n", mistake, telling.orElseThrow());
     }
 
-    private static World.Size size(long seed, With with) {
-        return with == With.THREE ? new World.Size(3, 2) : SeedRuns.size(seed, 0, 0, false);
+    private static World.Size size(long seed) {
+        return SeedRuns.size(seed, 0, 0, false);
     }
 
     /// What a seed's cluster must have for a mistake to matter.
     private enum With {
         ANY,
-        /// Of three nodes the loss of two votes is the end.
-        THREE,
         WITNESS,
         SHARED;
 
         boolean plays(World.Size size) {
             return switch (this) {
-                case ANY, THREE -> true;
+                case ANY -> true;
                 case WITNESS -> size.witness();
                 case SHARED -> size.shared() > 0;
             };

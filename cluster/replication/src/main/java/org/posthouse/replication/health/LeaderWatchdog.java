@@ -2,19 +2,22 @@ package org.posthouse.replication.health;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.posthouse.replication.GroupName;
 import org.posthouse.replication.HostedGroup;
+import org.posthouse.replication.Member;
 import org.posthouse.replication.RaftLimits;
 import org.posthouse.replication.Settings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Finds a gray leader in this process: one whose heartbeats go out while its disk or its replica hangs. Nobody outside
-/// can depose it, so it must notice itself. The thread reads counters only and takes no lock, of Ratis or of ours. When
+/// can depose it, so it must notice itself. The thread takes no lock that is held while writing to a disk. When
 /// it was late itself, the process was paused or had no processor, and that is no hang: everything is counted anew.
 public final class LeaderWatchdog {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderWatchdog.class);
@@ -27,6 +30,7 @@ public final class LeaderWatchdog {
     private final Thread thread;
     /// When each gray leader was told to step down.
     private final Map<GroupName, Long> told = new HashMap<>();
+    private volatile Set<String> replacements = Set.of();
     private volatile boolean stopped;
 
     private LeaderWatchdog(Supplier<Iterable<HostedGroup>> groups, Settings settings) {
@@ -40,6 +44,11 @@ public final class LeaderWatchdog {
         LeaderWatchdog watchdog = new LeaderWatchdog(groups, settings);
         watchdog.thread.start();
         return watchdog;
+    }
+
+    /// See [org.posthouse.replication.ReplicationHost#yieldTo].
+    public void yieldTo(Set<String> nodes) {
+        replacements = Set.copyOf(nodes);
     }
 
     public void stop() {
@@ -68,7 +77,7 @@ public final class LeaderWatchdog {
     }
 
     private void look(HostedGroup group, long now) {
-        Optional<String> hang = group.hangs(now);
+        Optional<String> hang = group.hangs(now).or(() -> hungDisk(group));
         if (hang.isEmpty()) {
             if (!group.progress().recovered()) {
                 // Counted anew, and so is its time to step down. It must not stand for election meanwhile.
@@ -84,18 +93,35 @@ public final class LeaderWatchdog {
         }
         Long since = told.putIfAbsent(group.group(), now);
         if (since == null) {
-            LOG.error("{}: this leader is stalled, {}; stepping down", group.group(), hang.get());
-            grayOwner.gray(group.group(), hang.get());
-            // On its own thread: the way to stepping down may itself be blocked.
-            Thread.ofVirtual().name("gray-" + group.group()).start(group::giveWay);
-            LOG.info(
-                    "{}: the thread that applies entries is {}",
-                    group.group(),
-                    group.progress().applierStack());
+            // Either may block: the log can be on the hung disk, and so can all carriers of virtual threads.
+            Thread.ofPlatform().daemon().name("gray-" + group.group()).start(group::giveWay);
+            Thread.ofPlatform().daemon().name("gray-log-" + group.group()).start(() -> report(group, hang.get()));
         } else if (now - since > limits.gray().haltAfter().toNanos()) {
             told.put(group.group(), now);
-            LOG.error("{}: this leader is stalled, {}, and cannot step down", group.group(), hang.get());
-            grayOwner.halt(group.group(), hang.get());
+            grayOwner.halt(group.group(), "this leader is stalled, " + hang.get() + ", and cannot step down");
         }
+    }
+
+    private void report(HostedGroup group, String hang) {
+        grayOwner.gray(group.group(), hang);
+        LOG.info(
+                "{}: the thread that applies entries is {}",
+                group.group(),
+                group.progress().applierStack());
+    }
+
+    private Optional<String> hungDisk(HostedGroup group) {
+        Set<String> nodes = replacements;
+        return !nodes.isEmpty() && haveMajority(nodes, group.members())
+                ? Optional.of("a test write to its disk hangs")
+                : Optional.empty();
+    }
+
+    static boolean haveMajority(Set<String> nodes, List<Member> members) {
+        List<String> voters = members.stream()
+                .filter(member -> member.role() == Member.Role.VOTER)
+                .map(member -> member.id().node())
+                .toList();
+        return voters.stream().filter(nodes::contains).count() > voters.size() / 2;
     }
 }

@@ -6,17 +6,23 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.posthouse.replication.GroupName;
 import org.posthouse.replication.HostedGroup;
+import org.posthouse.replication.Member;
+import org.posthouse.replication.MemberId;
 import org.posthouse.replication.RaftLimits;
 import org.posthouse.replication.Settings;
 import org.posthouse.replication.TestCluster;
@@ -33,6 +39,14 @@ class LeaderWatchdogTest {
 
     private final BlockingQueue<String> calls = new LinkedBlockingQueue<>();
 
+    /// The end of a hung disk. Reporting a stall waits for it too, as a log file on that disk would.
+    private final CompletableFuture<Void> repaired = new CompletableFuture<>();
+
+    @AfterEach
+    void repair() {
+        repaired.complete(null);
+    }
+
     private TestCluster impatient() {
         TestCluster cluster = new TestCluster(folder);
         cluster.limits = IMPATIENT;
@@ -40,6 +54,7 @@ class LeaderWatchdogTest {
             @Override
             public void gray(GroupName group, String reason) {
                 calls.add("gray " + group + ": " + reason);
+                repaired.join();
             }
 
             @Override
@@ -68,27 +83,76 @@ class LeaderWatchdogTest {
 
     @Test
     void aLeaderWhoseDiskHangsGivesWay() throws Exception {
-        CountDownLatch repaired = new CountDownLatch(1);
         try (TestCluster cluster = impatient().formed(3)) {
             Node leader = cluster.leader();
             leader.propose("before");
-            ((HostedGroup) leader.member).flushProbe = () -> {
-                try {
-                    repaired.await();
-                } catch (InterruptedException e) {
-                    throw new IllegalStateException(e);
-                }
-            };
+            ((HostedGroup) leader.member).flushProbe = repaired::join;
             var hanging = leader.member.propose(new byte[] {'x'});
             assertThat(calls.poll(Wait.PATIENCE.toSeconds(), TimeUnit.SECONDS))
                     .contains("gray vs1")
                     .contains("not forced to disk");
             Wait.until("another leader", () -> cluster.others(leader).stream().anyMatch(Node::leads));
             assertThat(hanging).isCompletedExceptionally();
-            repaired.countDown();
-        } finally {
-            repaired.countDown();
+            repair();
         }
+    }
+
+    /// As when the heir is behind, so that only the third replica can win.
+    @Test
+    void aStalledLeaderDoesNotVetoASuccessorOfLowerPriority() throws Exception {
+        try (TestCluster cluster = impatient().formed(3, 1)) {
+            Wait.until("n1 leads", () -> cluster.leader().id().node().equals("n1"));
+            Node leader = cluster.leader();
+            leader.propose("before");
+            ((HostedGroup) leader.member).flushProbe = repaired::join;
+            try {
+                var _ = leader.member.propose(new byte[] {'x'});
+                Wait.until(
+                        "another leader", () -> cluster.others(leader).stream().anyMatch(Node::leads));
+                assertThat(leader.member.view().failure())
+                        .as("it is not being restarted")
+                        .isEmpty();
+            } finally {
+                repair();
+            }
+        }
+    }
+
+    @Test
+    void anIdleLeaderYieldsAndCanLeadAgainLater() throws Exception {
+        try (TestCluster cluster = impatient().formed(3)) {
+            Node leader = cluster.leader();
+            List<Node> others = cluster.others(leader);
+
+            leader.host.yieldTo(others.stream().map(other -> other.id().node()).collect(Collectors.toSet()));
+            assertThat(calls.poll(Wait.PATIENCE.toSeconds(), TimeUnit.SECONDS))
+                    .isEqualTo("gray vs1: a test write to its disk hangs");
+            Wait.until("another leader", () -> others.stream().anyMatch(Node::leads));
+
+            leader.host.yieldTo(Set.of());
+            Wait.until("the first leader is back", () -> {
+                others.stream().filter(Node::leads).forEach(other -> other.member
+                        .transfer(leader.id(), Duration.ofSeconds(2))
+                        .exceptionally(_ -> null)
+                        .join());
+                return leader.leads();
+            });
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"n1, n2 n3, false", "n1 n2, n2 n3, false", "n1 n2 n3, n2 n4 far, false", "n1 n2 n3, n2 n3, true"})
+    void aLeaderYieldsOnlyToAMajorityOfItsVoters(String voters, String writable, boolean yields) {
+        List<Member> members = Stream.of((voters + " far").split(" "))
+                .map(node -> new Member(
+                        new MemberId(node, 1),
+                        "127.0.0.1",
+                        1,
+                        node.equals("far") ? Member.Role.LISTENER : Member.Role.VOTER,
+                        0))
+                .toList();
+        assertThat(LeaderWatchdog.haveMajority(Set.of(writable.split(" ")), members))
+                .isEqualTo(yields);
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -151,5 +152,10 @@ record SeededHost(SeededLogs logs, String node, Path folder) implements Replicat
     @Override
     public void returned(String peer) {
         // There are no connections to renew.
+    }
+
+    @Override
+    public void yieldTo(Set<String> nodes) {
+        // Simulated disks do not hang.
     }
 }
