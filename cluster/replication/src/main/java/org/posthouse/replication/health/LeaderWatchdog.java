@@ -93,7 +93,7 @@ public final class LeaderWatchdog {
         }
         Long since = told.putIfAbsent(group.group(), now);
         if (since == null) {
-            // Either may block: the log can be on the hung disk, and so can all carriers of virtual threads.
+            // Either may block, since the log file can be on the hung disk too.
             Thread.ofPlatform().daemon().name("gray-" + group.group()).start(group::giveWay);
             Thread.ofPlatform().daemon().name("gray-log-" + group.group()).start(() -> report(group, hang.get()));
         } else if (now - since > limits.gray().haltAfter().toNanos()) {
