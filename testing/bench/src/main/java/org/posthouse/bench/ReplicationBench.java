@@ -37,7 +37,7 @@ final class ReplicationBench implements Callable<Integer> {
     private static final List<String> USERS = MeasuredServer.users("user%d@example.org", 10);
     private static final int CROWD = 32;
     private static final int SIZE_BYTES = 10_240;
-    private static final Duration WARM_TURN = Duration.ofSeconds(10);
+    private static final Duration WARM_TURN = Duration.ofSeconds(5);
     /// Of the cluster's processor time.
     private static final double COMPILING_WARM = 0.02;
 
@@ -183,9 +183,7 @@ final class ReplicationBench implements Callable<Integer> {
             CpuBudget.Reading before = budget.read();
             for (Line line : lines) {
                 line.load.prepare(target);
-                if (line.load.connections() == CROWD) {
-                    var _ = line.load.turn(target, WARM_TURN);
-                }
+                var _ = line.load.turn(target, WARM_TURN);
             }
             Map<Stage, Long> used = budget.read().since(before);
             compiling = (double) used.get(Stage.COMPILER)
