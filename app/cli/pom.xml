@@ -89,7 +89,6 @@
               <target>
                 <exec executable="${maven.multiModuleProjectDirectory}/posthouse" failonerror="true">
                   <env key="POSTHOUSE_NO_BUILD" value="rehearse"/>
-                  <env key="JAVA_TOOL_OPTIONS" value="${test.compiler}"/>
                   <arg value="--version"/>
                 </exec>
               </target>

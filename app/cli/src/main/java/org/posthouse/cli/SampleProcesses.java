@@ -45,9 +45,6 @@ final class SampleProcesses {
             // As the launcher has it for a front end of a real cluster.
             "-Djdk.pollerMode=1");
 
-    /// The optimising compiler must not go by the rehearsal's profile (docs/design/runtime.md).
-    private static final List<String> OWN_PROFILE = List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTReplayTraining");
-
     private SampleProcesses() {}
 
     /// Starts a node or front end; makes a lost node's folder anew.
@@ -71,9 +68,8 @@ final class SampleProcesses {
             options.add("-XX:TieredStopAtLevel=1");
             // Else 48 MB, of which each 7 newly compiled, as in a first failover, are followed by a collection.
             options.add("-XX:ReservedCodeCacheSize=240m");
-        } else {
-            options.addAll(OWN_PROFILE);
         }
+        options.addAll(words(System.getProperty("posthouse.jit"))); // the launcher's choice for this JDK
         options.add("-Dposthouse.log=" + log.resolve(name + ".log"));
         Path root = Path.of(System.getProperty("posthouse.root", "."));
         // A package has it elsewhere than a checkout.
@@ -82,10 +78,7 @@ final class SampleProcesses {
             options.addAll(
                     List.of("-XX:AOTCache=" + cache, "-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
         }
-        String extra = System.getenv("POSTHOUSE_NODE_JAVA_OPTS");
-        if (extra != null && !extra.isBlank()) {
-            options.addAll(List.of(extra.strip().split("\\s+")));
-        }
+        options.addAll(words(System.getenv("POSTHOUSE_NODE_JAVA_OPTS")));
         return DetachedProcesses.start(
                 folder.process(name),
                 options.contains("-D" + Precedence.KEEP + "=true") ? List.of() : Precedence.wrapper(),
@@ -97,5 +90,11 @@ final class SampleProcesses {
                         name,
                         "--dir",
                         folder.dir().toString()));
+    }
+
+    private static List<String> words(String options) {
+        return options == null || options.isBlank()
+                ? List.of()
+                : List.of(options.strip().split("\\s+"));
     }
 }

@@ -49,7 +49,7 @@ import picocli.CommandLine.Spec;
                 + " answered and IMAP shows the message.")
 public final class BenchCommand implements Callable<Integer> {
     /// A sample cluster compiles without optimisation, to start fast; a node on a machine of its own does not.
-    static final String OPTIMISED = "-XX:TieredStopAtLevel=4 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining";
+    static final String OPTIMISED = "-XX:TieredStopAtLevel=4";
 
     /// For work in bulk also the heap that a node has on a machine of 8 GB.
     static final String FULL_SIZE = OPTIMISED + " -Xms128m -Xmx2g";

@@ -56,13 +56,24 @@ class PackagingTest {
                 .isEqualTo(1_000_000_000_000L);
     }
 
-    /// A rehearsal with the quick compiler alone, as that of `mvn verify`, would keep all hot code from the other one.
+    /// Another JDK would refuse the options, and without them the profile keeps hot code from the optimising compiler.
     @Test
-    void whatRunsWithTheOptimisingCompilerLeavesTheRehearsalsProfileAlone() throws Exception {
-        for (String command : List.of("node run", "server run", "front-end run", "user import")) {
-            assertThat(sh("bundle/posthouse " + command))
-                    .doesNotContain("TieredStopAtLevel")
-                    .contains("-XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining");
+    void onlyServersOnJdk25UseTheRehearsalsProfile() throws Exception {
+        for (String version : List.of("25", "25.0.3", "26.0.1")) {
+            Files.writeString(folder.resolve("bundle/runtime/release"), "JAVA_VERSION=\"" + version + "\"\n");
+            for (String command : List.of("node run", "server run", "front-end run", "user import")) {
+                String options = sh("bundle/posthouse " + command).split("-Dposthouse.jit=", 2)[0];
+                assertThat(options).doesNotContain("TieredStopAtLevel");
+                if (version.startsWith("25") && command.endsWith(" run")) {
+                    assertThat(options)
+                            .contains("-XX:Tier2ProfileDelayFactor=1")
+                            .doesNotContain("-AOTReplayTraining");
+                } else {
+                    assertThat(options)
+                            .contains("-XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining")
+                            .doesNotContain("ProfileDelayFactor");
+                }
+            }
         }
     }
 

@@ -163,7 +163,7 @@ public final class SizeBench implements Callable<Integer> {
         String options = SizeCluster.JAVA_OPTIONS;
         if (Runtime.getRuntime().availableProcessors() <= SizeReboots.NODES) {
             // The optimising compilers of all machines would fill this host for minutes, and be what is measured.
-            options += " -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+AOTReplayTraining";
+            options += " -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m";
             report.say("fewer processors than machines: as in a sample cluster, only the C1 compiler is used");
         }
         MachineSize size = new MachineSize(options, 0, false);

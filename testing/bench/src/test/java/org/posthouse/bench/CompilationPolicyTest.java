@@ -1,0 +1,55 @@
+package org.posthouse.bench;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.testkit.RunningSample;
+import org.posthouse.testkit.Wait;
+
+/// The launcher's compiler options and its AOT cache, on a real node. They rely on undocumented rules of HotSpot.
+class CompilationPolicyTest {
+    private static final String ONCE_A_COMMAND = ".ImapConnection.command(";
+    private static final int COUNTING = 2;
+    private static final int OPTIMISED = 4;
+
+    @Test
+    void aMethodIsOptimisedOnlyOnceItIsVeryHot(@TempDir Path folder) throws IOException {
+        assumeTrue(Runtime.version().feature() == 25, "skipped: the options are for JDK 25");
+        Path rehearsal = Path.of(System.getProperty("posthouse.root"), "target", "rehearsal.log");
+        assumeTrue(
+                Files.exists(rehearsal) && Files.readString(rehearsal).contains("VIRTUAL SERVER"),
+                "skipped: the rehearsal has not got as far as its status");
+        // This variable overrides the options that keep other tests' nodes to C1.
+        var layout = RunningSample.Layout.single().with("_JAVA_OPTIONS", BenchCommand.OPTIMISED);
+        try (RunningSample cluster = RunningSample.start(folder, layout);
+                RawImap imap =
+                        RawImap.login(cluster.imap(1), "user1@example.org", RunningSample.PASSWORD, Wait.PATIENCE)) {
+            long node = cluster.status().nodes().getFirst().pid();
+            assertThat(tiersAfterCommands(imap, node)).containsExactly(COUNTING);
+            Wait.until("the optimising compiler", () -> tiersAfterCommands(imap, node)
+                    .contains(OPTIMISED));
+        }
+    }
+
+    /// Sends four times as many commands as the JVM's defaults need to optimise a method.
+    private static List<Integer> tiersAfterCommands(RawImap imap, long node) throws IOException {
+        for (int i = 0; i < 20_000; i++) {
+            imap.run("NOOP");
+        }
+        Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
+        Process list = new ProcessBuilder(jcmd.toString(), Long.toString(node), "Compiler.codelist").start();
+        return new String(list.getInputStream().readAllBytes(), UTF_8)
+                .lines()
+                .filter(line -> line.contains(ONCE_A_COMMAND))
+                .map(line -> Integer.valueOf(line.split(" ", 3)[1]))
+                .distinct()
+                .toList();
+    }
+}
