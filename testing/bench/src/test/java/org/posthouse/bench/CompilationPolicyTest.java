@@ -19,6 +19,9 @@ class CompilationPolicyTest {
     private static final int COUNTING = 2;
     private static final int OPTIMISED = 4;
 
+    /// A method that finds the compiler busy waits for another 65,536 calls.
+    private static final int ROUNDS_MAX = 40;
+
     @Test
     void aMethodIsOptimisedOnlyOnceItIsVeryHot(@TempDir Path folder) throws IOException {
         assumeTrue(Runtime.version().feature() == 25, "skipped: the options are for JDK 25");
@@ -32,9 +35,12 @@ class CompilationPolicyTest {
                 RawImap imap =
                         RawImap.login(cluster.imap(1), "user1@example.org", RunningSample.PASSWORD, Wait.PATIENCE)) {
             long node = cluster.status().nodes().getFirst().pid();
-            assertThat(tiersAfterCommands(imap, node)).containsExactly(COUNTING);
-            Wait.until("the optimising compiler", () -> tiersAfterCommands(imap, node)
-                    .contains(OPTIMISED));
+            List<Integer> tiers = tiersAfterCommands(imap, node);
+            assertThat(tiers).containsExactly(COUNTING);
+            for (int round = 0; round < ROUNDS_MAX && !tiers.contains(OPTIMISED); round++) {
+                tiers = tiersAfterCommands(imap, node);
+            }
+            assertThat(tiers).contains(OPTIMISED);
         }
     }
 
