@@ -116,21 +116,23 @@ class AttachmentQueryTest {
 
     @Test
     void attachmentNameLooksOnlyAtNames() throws InterruptedException {
-        JmapFixture.User ann = JmapFixture.shared().newUser();
-        String named =
-                part("image/png\nContent-Disposition: attachment; filename*=utf-8''Pl%C3%A4ne%202.png", new byte[1]);
-        List<String> expected = List.of(
-                ann.receive(message("Parameter", named)),
-                ann.receive(message("Word", part("image/png; name=\"=?utf-8?q?Pl=C3=A4ne_2.png?=\"", new byte[1]))),
-                ann.receive("Subject: Bare\n" + named),
-                ann.receive(message("Forward", "Content-Type: message/rfc822\n\n" + message("Inner", named))));
-        ann.receive(message("plane 2.png", part("image/png; name=other.jpg", new byte[1])));
-        assertThat(ids(ann, "{attachmentName: 'plane'}")).containsExactlyInAnyOrderElementsOf(expected);
-        JmapFixture.shared().awaitIndexed();
-        for (String name : List.of("PLÄNE", "*.png", "\"plane 2\"")) {
-            assertThat(ids(ann, "{attachmentName: '" + name + "'}"))
-                    .as(name)
-                    .containsExactlyInAnyOrderElementsOf(expected);
+        try (JmapFixture fixture = new JmapFixture()) {
+            JmapFixture.User ann = fixture.newUser();
+            String named = part(
+                    "image/png\nContent-Disposition: attachment; filename*=utf-8''Pl%C3%A4ne%202.png", new byte[1]);
+            List<String> expected = List.of(
+                    ann.receive(message("Parameter", named)),
+                    ann.receive(message("Word", part("image/png; name=\"=?utf-8?q?Pl=C3=A4ne_2.png?=\"", new byte[1]))),
+                    ann.receive("Subject: Bare\n" + named),
+                    ann.receive(message("Forward", "Content-Type: message/rfc822\n\n" + message("Inner", named))));
+            ann.receive(message("plane 2.png", part("image/png; name=other.jpg", new byte[1])));
+            assertThat(ids(ann, "{attachmentName: 'plane'}")).containsExactlyInAnyOrderElementsOf(expected);
+            fixture.awaitIndexed();
+            for (String name : List.of("PLÄNE", "*.png", "\"plane 2\"")) {
+                assertThat(ids(ann, "{attachmentName: '" + name + "'}"))
+                        .as(name)
+                        .containsExactlyInAnyOrderElementsOf(expected);
+            }
         }
     }
 }

@@ -105,7 +105,8 @@ public final class JmapFixture implements AutoCloseable {
         quotas.put(user, bytes);
     }
 
-    /// Waits until all mail is in the text index, which is kept from the first call on.
+    /// Waits until all mail is in the text index, which is kept from the first call on. Not for [#shared]: on a
+    /// busy machine, indexing all other tests' mail can take more than a minute.
     public void awaitIndexed() throws InterruptedException {
         texts.begin();
         assertThat(texts.awaitCaughtUp(SOON)).as("text index caught up").isTrue();

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.posthouse.jmap.Jmap;
@@ -20,7 +21,9 @@ import org.posthouse.jmap.server.JmapMethods;
 import org.posthouse.mail.Flags;
 
 class EmailQueryTest {
-    private static final JmapFixture FIXTURE = JmapFixture.shared();
+    @AutoClose
+    private static final JmapFixture FIXTURE = new JmapFixture();
+
     private static final User USER = FIXTURE.newUser();
 
     /// Of the emails a to d, oldest first.
