@@ -59,7 +59,6 @@ final class ControlServices {
     private static final String DEADLINE_FIELD = "deadline-millis";
     private static final Duration HOP_MAX = Duration.ofSeconds(3);
     private static final Duration DEADLINE_MAX = Duration.ofSeconds(60);
-    private static final Duration VERSION_MAX = Duration.ofMillis(500);
 
     private static final String NOT_PLACED_HERE = "a third-party cluster service decides where this virtual server"
             + " runs, and whether it does: it is one process on one node here, so there are no other nodes, replicas or"
@@ -99,7 +98,7 @@ final class ControlServices {
                 })
                 .or(
                         head -> head.containsKey(VERSION_FIELD),
-                        VERSION.answeredBy((_, _) -> cluster.confirmedVersion(VERSION_MAX)))
+                        VERSION.answeredBy((_, _) -> cluster.confirmedVersion(HOP_MAX)))
                 .or(
                         head -> head.containsKey(OUTLINE_FIELD),
                         OUTLINE.answeredBy((caller, fields) -> outlines.outline(

@@ -37,8 +37,8 @@ record DutyWorker(
     CompletableFuture<Optional<String>> carryOut(DutyEffect effect) throws IOException {
         String group = effect.group();
         switch (effect) {
-            case DutyEffect.FetchImage _ -> {
-                return fetchImage(group);
+            case DutyEffect.FetchImage fetch -> {
+                return fetchImage(fetch);
             }
             case DutyEffect.FindReplica _ -> {
                 return servers.get(group).isHere() ? done() : failed("its folder is gone");
@@ -82,12 +82,12 @@ record DutyWorker(
         return CompletableFuture.completedFuture(Optional.of(reason));
     }
 
-    private CompletableFuture<Optional<String>> fetchImage(String group) {
+    private CompletableFuture<Optional<String>> fetchImage(DutyEffect.FetchImage fetch) {
         try {
-            cluster.linearizable(Duration.ofMillis(DutyEffect.FetchImage.MILLIS_MAX));
+            cluster.linearizable(Duration.ofMillis(fetch.timeoutMillis()));
             return done();
         } catch (IOException e) {
-            LOG.debug("{}: cannot read the cluster image: {}", group, e.getMessage());
+            LOG.debug("{}: cannot read the cluster image: {}", fetch.group(), e.getMessage());
             return failed(String.valueOf(e.getMessage()));
         }
     }

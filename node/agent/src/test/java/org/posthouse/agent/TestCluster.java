@@ -24,6 +24,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FirstPlan;
@@ -82,6 +83,7 @@ final class TestCluster implements AutoCloseable {
     private final Authority authority;
     private final FirstPlan plan;
     private final List<FirstPlan.PlannedNode> machines;
+    private final Map<String, DelayProxy> proxies = new ConcurrentHashMap<>();
 
     TestCluster(Path folder, int nodes, int virtualServers) throws IOException {
         this.folder = folder;
@@ -131,6 +133,13 @@ final class TestCluster implements AutoCloseable {
                 : node);
     }
 
+    /// Delays each reply between replicas by the supplier's current value. Call it before the nodes start.
+    void delayReplication(Supplier<Duration> delay) throws IOException {
+        for (FirstPlan.PlannedNode node : machines) {
+            proxies.put(node.name(), new DelayProxy(node.replicationPort(), FreePorts.one(), delay));
+        }
+    }
+
     void startAll() throws IOException {
         for (FirstPlan.PlannedNode node : plan.nodes()) {
             start(node.name());
@@ -160,12 +169,13 @@ final class TestCluster implements AutoCloseable {
                 ? Optional.of(new NodeSettings.Forming(plan.image(0), () -> delete(forming)))
                 : Optional.empty();
         identities.put(name, PeerIdentity.load(tls));
+        int replicationPort = proxies.containsKey(name) ? proxies.get(name).serverPort : self.replicationPort();
         return new NodeSettings(
                 ids.getOrDefault(name, id),
                 name,
                 own,
                 self.host(),
-                deaf.contains(name) ? FreePorts.one() : self.replicationPort(),
+                deaf.contains(name) ? FreePorts.one() : replicationPort,
                 self.linkPort(),
                 identities.get(name),
                 new LinkServices(),
@@ -369,6 +379,7 @@ final class TestCluster implements AutoCloseable {
             operator.close();
         }
         stopAll();
+        proxies.values().forEach(DelayProxy::close);
     }
 
     /// Ends all nodes at the same time.

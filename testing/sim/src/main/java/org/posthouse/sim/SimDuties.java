@@ -64,7 +64,7 @@ final class SimDuties {
         String group = effect.group();
         Consumer<Boolean> done = succeeded -> ended.accept(succeeded ? Optional.empty() : Optional.of("it failed"));
         switch (effect) {
-            case DutyEffect.FetchImage _ -> agent.client().fetchImage(DutyEffect.FetchImage.MILLIS_MAX, done);
+            case DutyEffect.FetchImage fetch -> agent.client().fetchImage(fetch.timeoutMillis(), done);
             case DutyEffect.FindReplica _ -> done.accept(agent.hosted(group).isHere());
             case DutyEffect.CheckDisk _ ->
                 node.forced(() -> ended.accept(node.disk().full ? Optional.of(NodeDisk.FULL) : Optional.empty()));

@@ -12,10 +12,9 @@ public sealed interface DutyEffect {
     String group();
 
     /// Bring the node's image up to date by a linearizable read.
-    record FetchImage(String group) implements DutyEffect {
-        /// It has failed after so long.
-        public static final long MILLIS_MAX = 500;
-    }
+    ///
+    /// @param timeoutMillis after which the read has failed
+    record FetchImage(String group, long timeoutMillis) implements DutyEffect {}
 
     /// Look for the files of the replica; fails if they are gone.
     record FindReplica(String group) implements DutyEffect {}

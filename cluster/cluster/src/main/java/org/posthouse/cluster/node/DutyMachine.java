@@ -19,6 +19,10 @@ public final class DutyMachine {
     /// A node steps so often, and at once when something changed or an effect ended.
     public static final long STEP_MILLIS = 200;
 
+    /// The timeout for fetching the image doubles with each failure, so that a slow cluster group is still heard.
+    private static final long FETCH_MILLIS_MIN = 500;
+
+    private static final long FETCH_MILLIS_MAX = 5_000;
     private static final long FRESH_MILLIS = 500;
     private static final long PAUSE_MILLIS = 300;
     /// Each takeover makes an epoch.
@@ -121,6 +125,7 @@ public final class DutyMachine {
         private long pausedUntil = NEVER;
         private long askedAt = NEVER;
         private long fetchedAt = NEVER;
+        private long fetchMillis = FETCH_MILLIS_MIN;
         /// Whether an `Open` is undecided: its room is taken already.
         private boolean opening;
         /// A failed disk may work again, so a replica is opened once more. What fails twice is made anew.
@@ -144,6 +149,7 @@ public final class DutyMachine {
             } else if (result.effect() instanceof DutyEffect.FetchImage) {
                 askedAt = result.at();
                 fetchedAt = result.succeeded() ? result.at() : fetchedAt;
+                fetchMillis = result.succeeded() ? FETCH_MILLIS_MIN : Math.min(2 * fetchMillis, FETCH_MILLIS_MAX);
             }
         }
 
@@ -165,7 +171,7 @@ public final class DutyMachine {
                     then(new DutyEffect.Rejoin(
                             name, new MembershipMachine.Excluded(rejoin.incarnation(), rejoin.whole())));
                 // By an old image the last two would undo what a newer one wants.
-                case Duty.FetchImage _, Duty.PutAside _, Duty.Reconfigure _ -> then(new DutyEffect.FetchImage(name));
+                case Duty.FetchImage _, Duty.PutAside _, Duty.Reconfigure _ -> fetchImage(node);
                 case Duty.HandOver handOver -> transfer(handOver, 0, "it has no vote", node, now);
                 case Duty.Open open -> open(open, node);
                 case Duty.TakeOver taking ->
@@ -181,6 +187,9 @@ public final class DutyMachine {
         Optional<DutyEffect> next(Result result, Duty due, NodeView node, long now) {
             boolean succeeded = result.succeeded();
             return switch (result.effect()) {
+                case DutyEffect.FetchImage fetch
+                when !succeeded && fetch.timeoutMillis() == FETCH_MILLIS_MAX ->
+                    logOnce(false, "cannot read the cluster image, will retry");
                 case DutyEffect.FetchImage _ when duty instanceof Duty.FetchImage -> Optional.empty();
                 case DutyEffect.FetchImage _ -> succeeded ? confirmed(due) : pause(now + PAUSE_MILLIS);
                 case DutyEffect.FindReplica _ -> succeeded ? then(new DutyEffect.CheckDisk(name)) : reportLost(node);
@@ -207,6 +216,16 @@ public final class DutyMachine {
                         DutyEffect.ChangeMembers _,
                         DutyEffect.Open _ -> end(result, now);
             };
+        }
+
+        /// A leader that is deciding whether to open goes on without an answer. Mail waits for it, so it asks briefly.
+        private Optional<DutyEffect> fetchImage(NodeView node) {
+            ReplicaView replica = node.replicas().get(name);
+            boolean urgent = duty instanceof Duty.FetchImage
+                    && replica != null
+                    && replica.leading()
+                    && replica.open().isEmpty();
+            return then(new DutyEffect.FetchImage(name, urgent ? FETCH_MILLIS_MIN : fetchMillis));
         }
 
         /// Goes on only if the image that was just fetched wants the same kind of thing.

@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.ModelCluster;
 import org.posthouse.cluster.ModelStories;
 import org.posthouse.cluster.OpenEpoch;
@@ -19,6 +20,7 @@ import org.posthouse.cluster.node.DutyMachine.Result;
 class DutyMachineTest extends ModelStories {
     private final DutyMachine machine = new DutyMachine();
     private SortedMap<String, ReplicaView> replicas;
+    private String self = "n1";
     private long now;
 
     @BeforeEach
@@ -33,8 +35,8 @@ class DutyMachineTest extends ModelStories {
     }
 
     private List<DutyEffect> step(Result... results) {
-        var peers = cluster.nodes.get("n1").heartbeats.peers(cluster.now);
-        NodeView view = new NodeView("n1", 1, 100_000, cluster.image, replicas, peers, new TreeSet<>(), true);
+        var peers = cluster.nodes.get(self).heartbeats.peers(cluster.now);
+        NodeView view = new NodeView(self, 1, 100_000, cluster.image, replicas, peers, new TreeSet<>(), true);
         return machine.step(new DutyMachine.Input(List.of(results), view), now);
     }
 
@@ -85,6 +87,43 @@ class DutyMachineTest extends ModelStories {
         effects = succeed(effects, DutyEffect.ChangeMembers.class);
         replicas.put("vs1", wanted);
         assertThat(succeed(effects, DutyEffect.FetchImage.class)).isEmpty();
+    }
+
+    @Test
+    void theTimeoutForTheImageGrowsUntilAFetchSucceeds() {
+        ReplicaView wanted = replicas.get("vs1");
+        lead(List.of(new Seat("n1", 1, true, 1)), wanted.open());
+        for (long millis : List.of(500L, 1_000L, 2_000L, 4_000L)) {
+            assertThat(fail(fetch(millis), DutyEffect.FetchImage.class)).isEmpty();
+        }
+        List<DutyEffect> effects = succeed(fail(fetch(5_000), DutyEffect.FetchImage.class), DutyEffect.Log.class);
+        effects = fail(effects, DutyEffect.FetchImage.class);
+        assertThat(effects).as("logged only once").containsExactly(new DutyEffect.FetchImage("vs1", 5_000));
+        assertThat(succeed(succeed(effects, DutyEffect.FetchImage.class), DutyEffect.ChangeMembers.class))
+                .containsExactly(new DutyEffect.FetchImage("vs1", 500));
+    }
+
+    @Test
+    void aLeaderThatMayNotOpenNeverWaitsLongForTheImage() {
+        lead(replicas.get("vs1").members(), Optional.empty());
+        self = replicas.get("vs1").members().stream()
+                .map(Seat::node)
+                .filter(node -> !server("vs1").permission().permits(node))
+                .findFirst()
+                .orElseThrow();
+        replicas.remove(ClusterImage.CLUSTER_GROUP);
+        for (int tries = 0; tries < 3; tries++) {
+            List<DutyEffect> toOwner = fail(fetch(500), DutyEffect.FetchImage.class);
+            List<DutyEffect> toHeir = fail(toOwner, DutyEffect.Transfer.class);
+            assertThat(fail(toHeir, DutyEffect.Transfer.class)).isEmpty();
+        }
+    }
+
+    private List<DutyEffect> fetch(long timeoutMillis) {
+        now += 1_000;
+        List<DutyEffect> effects = step();
+        assertThat(effects).containsExactly(new DutyEffect.FetchImage("vs1", timeoutMillis));
+        return effects;
     }
 
     @Test
