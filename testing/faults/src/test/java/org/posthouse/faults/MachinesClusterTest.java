@@ -46,8 +46,7 @@ class MachinesClusterTest {
         Optional<String> missing = MachineCluster.missing();
         if (missing.isPresent()) {
             System.out.println("without cut links: " + missing.get());
-            // A higher rate saturates two cores, and the nodes' priority then starves the commands of other tests.
-            ShortForm.alone("kill-rounds --rounds 1 --nodes n1 --rate 10".split(" "));
+            ShortForm.alone("kill-rounds --rounds 1 --nodes n1 --rate 30".split(" "));
         } else {
             THREE.holds("sessions --sessions 24 --users 4 --turns 40 --rounds 2 --ways CUT,WIPE --rate 10".split(" "));
         }
