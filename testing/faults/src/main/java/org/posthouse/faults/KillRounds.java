@@ -62,9 +62,10 @@ final class KillRounds extends Campaign {
     @Override
     public void run() throws IOException {
         RunningSample cluster = start(layout());
-        Ledger ledger = new Ledger();
+        Ledger ledger = ledger();
         var _ = awaitSafe(cluster);
         try (Load running = Load.start(cluster, ledger, load.pace(), seed())) {
+            running.heed(lull());
             List<String> every = cluster.status().nodes().stream()
                     .map(ClusterStatus.Node::name)
                     .toList();
@@ -117,6 +118,7 @@ final class KillRounds extends Campaign {
             waits.add(String.format(Locale.ROOT, "%.0f", millis));
         }
         letPass(STAY_DOWN);
+        lull().begin();
         long back = System.nanoTime();
         if (freeze) {
             Processes.signal(pid, "CONT");

@@ -84,6 +84,12 @@ class CampaignsClusterTest {
     }
 
     @Test
+    @Order(1)
+    void aKilledNodeLosesNothingAndCatchesUp() throws IOException {
+        CAMPAIGNS.holds("kill-rounds", "--rounds", "1", "--nodes", "n1", "--rate", "30");
+    }
+
+    @Test
     @Order(2)
     void powerLossAtAnyMomentLosesNothing() throws IOException {
         CAMPAIGNS.holds("power-loss", "--rounds", "1", "--rate", "40");

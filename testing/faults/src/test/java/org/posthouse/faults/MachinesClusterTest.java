@@ -38,18 +38,13 @@ class MachinesClusterTest {
         THREE.close();
     }
 
-    /// The one that is killed loses its disk, and joins again. Where there can be no such machines, an owner is
-    /// killed at least.
+    /// The one that is killed loses its disk, and joins again.
     @Test
     @Order(1)
     void imapSessionsSurviveOwnersThatAreCutOffOrKilled() throws IOException {
         Optional<String> missing = MachineCluster.missing();
-        if (missing.isPresent()) {
-            System.out.println("without cut links: " + missing.get());
-            ShortForm.alone("kill-rounds --rounds 1 --nodes n1 --rate 30".split(" "));
-        } else {
-            THREE.holds("sessions --sessions 24 --users 4 --turns 40 --rounds 2 --ways CUT,WIPE --rate 10".split(" "));
-        }
+        assumeTrue(missing.isEmpty(), () -> "skipped: " + missing.get());
+        THREE.holds("sessions --sessions 24 --users 4 --turns 40 --rounds 2 --ways CUT,WIPE --rate 10".split(" "));
     }
 
     @Test
