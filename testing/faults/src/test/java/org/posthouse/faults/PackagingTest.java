@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,6 +76,19 @@ class PackagingTest {
                 }
             }
         }
+    }
+
+    /// The JVM ignores a name that matches nothing, and a wildcard slows down the compiler of a starting node.
+    @Test
+    void compilerCommandsNameClassesOfTheJdkInFull() throws Exception {
+        assumeTrue(Runtime.version().feature() == 25, "skipped: the options are for JDK 25");
+        Files.writeString(folder.resolve("bundle/runtime/release"), "JAVA_VERSION=\"25\"\n");
+        List<String> classes = Pattern.compile("CompileCommand=\\w+,(\\S+)::")
+                .matcher(sh("bundle/posthouse node run"))
+                .results()
+                .map(each -> each.group(1))
+                .toList();
+        assertThat(classes).isNotEmpty().allSatisfy((ThrowingConsumer<String>) Class::forName);
     }
 
     @Test
