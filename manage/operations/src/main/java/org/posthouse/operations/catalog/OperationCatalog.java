@@ -2,8 +2,10 @@ package org.posthouse.operations.catalog;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.posthouse.operations.Declaration;
 import org.posthouse.operations.Op;
@@ -177,6 +179,9 @@ public final class OperationCatalog {
             RoleOperations.class,
             TokenOperations.class);
 
+    /// Cached, since each API request looks up its operation.
+    private static final Map<Class<?>, List<Declaration>> DECLARED = new ConcurrentHashMap<>();
+
     private OperationCatalog() {}
 
     /// Marks a [Topic] class of another module, which names it as a provider of this service. Its first word must be
@@ -217,10 +222,15 @@ public final class OperationCatalog {
     }
 
     public static Stream<Declaration> of(Class<?> topic) {
+        return DECLARED.computeIfAbsent(topic, OperationCatalog::declaredBy).stream();
+    }
+
+    private static List<Declaration> declaredBy(Class<?> topic) {
         return Stream.of(topic.getDeclaredClasses())
                 .filter(type -> type.isAnnotationPresent(Op.class))
                 .map(Declaration::of)
-                .sorted(Comparator.comparing(each -> each.op().name()));
+                .sorted(Comparator.comparing(each -> each.op().name()))
+                .toList();
     }
 
     /// The operation of that name, if the API offers it.
