@@ -76,6 +76,7 @@ final class BackupCampaign extends Campaign {
         command(old, "backup", "confirm-key", key);
         try (Load running = Load.start(old, ledger(), load.pace(), seed())) {
             letPass(Duration.ofSeconds(seconds));
+            running.awaitFlow();
             command(old, "backup", "run");
             furnish(old);
             killWriter(old, backup);
@@ -102,9 +103,10 @@ final class BackupCampaign extends Campaign {
                                 .filter(name -> !before.lines.get(name).equals(after.lines.get(name)))
                                 .toList());
         report().expect(
-                        before.uidValidities.entrySet().stream()
-                                .allMatch(
-                                        each -> after.uidValidities.getOrDefault(each.getKey(), 0L) > each.getValue()),
+                        !before.uidValidities.isEmpty()
+                                && before.uidValidities.entrySet().stream()
+                                        .allMatch(each ->
+                                                after.uidValidities.getOrDefault(each.getKey(), 0L) > each.getValue()),
                         "every UIDVALIDITY is higher");
         expectDigestsAgree(fresh);
         command(fresh, "backup", "setup", "--to=" + backup, key, "--take-over");
@@ -150,6 +152,7 @@ final class BackupCampaign extends Campaign {
                         backup.resolve("packs").toFile().listFiles())
                 .anyMatch(run -> Files.exists(run.toPath().resolve("resume/checkpoint-1.json.gz.age"))));
         Processes.kill(victim.pid());
+        Evidence.of(this, cluster).processEnded(victim.name(), victim.pid());
         Wait.until("the command ends", writing::isDone);
         cluster.await(
                 victim.name() + " is down",
@@ -161,11 +164,8 @@ final class BackupCampaign extends Campaign {
                     "the cluster has recorded it",
                     () -> !control.image().nodes().get(victim.name()).up());
         }
-        report().expect(
-                        writing.state() == Future.State.FAILED
-                                && cluster.command("backup", "list").equals(points),
-                        "%s was killed while writing: the command fails, and there is no new restore point",
-                        victim.name());
+        report().fault(writing.state() == Future.State.FAILED, "the backup on %s broke off", victim.name());
+        report().expect(cluster.command("backup", "list").equals(points), "there is no new restore point");
         String resumed = cluster.command(COMMAND_LIMIT, "backup", "run").strip();
         report().expect(resumed.contains("Resumed"), "another node resumes the backup: %s", resumed);
         cluster.startNode(victim.name());

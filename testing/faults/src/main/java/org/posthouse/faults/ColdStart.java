@@ -44,9 +44,11 @@ final class ColdStart extends Campaign {
         ClusterStatus before = awaitSafe(cluster);
         try (Load running = Load.start(cluster, ledger, load.pace(), seed())) {
             letPass(Duration.ofSeconds(seconds).plus(upTo(Duration.ofSeconds(1))));
+            running.awaitFlow();
             long killed = killAll(before);
             List<String> names =
                     before.nodes().stream().map(ClusterStatus.Node::name).toList();
+            Evidence.of(this, cluster).processesEnded(before, names);
             forEach(names, cluster::startNode);
             for (ClusterStatus.VirtualServer server : before.virtualServers()) {
                 var next = running.next(server.name(), killed, SAFE_LIMIT);

@@ -97,7 +97,13 @@ final class Demo implements Callable<Integer> {
             }
             Optional<Load.Acknowledgement> next = load.next(SERVER, killed, NEXT_WRITE_LIMIT);
             Campaign.letPass(AFTER);
-            ClusterStatus after = cluster.status();
+            if (next.isEmpty()) {
+                throw new IOException(SERVER + " acknowledged no message after the kill");
+            }
+            ClusterStatus after = cluster.await(
+                    SERVER + " has left " + victim,
+                    SAFE_LIMIT,
+                    now -> !now.ownedBy(victim).contains(SERVER));
             List<Moment> moments = moments(after, session, victim, killed, wallMillis);
             next.ifPresent(write -> moments.add(
                     new Moment((write.answeredNanos() - killed) / 1e6, "first new message acknowledged by " + SERVER)));

@@ -31,6 +31,7 @@ final class Failover extends Campaign {
     private static final Duration STAY_GRAY = Duration.ofSeconds(8);
     private static final double MEDIAN_GOAL_MILLIS = 700;
     private static final double WORST_GOAL_MILLIS = 1_500;
+    private static final int TRIES_MAX = 3;
 
     /// Ways to lose a machine.
     enum Way {
@@ -70,6 +71,7 @@ final class Failover extends Campaign {
 
     private final Map<Way, Figures> gaps = new EnumMap<>(Way.class);
     private final Figures all = new Figures();
+    private final Figures ofCoordinators = new Figures();
     private int uncalledFor;
 
     @Override
@@ -92,6 +94,11 @@ final class Failover extends Campaign {
     }
 
     @Override
+    public boolean hasFault() {
+        return rounds > 0;
+    }
+
+    @Override
     public void run() throws IOException {
         long before = System.nanoTime();
         MachineCluster cluster =
@@ -107,6 +114,7 @@ final class Failover extends Campaign {
                     settled = once(cluster, running, round, way, settled);
                 }
             }
+            loseCoordinator(cluster, running, settled);
             running.stop();
             report().say("refusals: %s", running.refusals());
         }
@@ -115,9 +123,10 @@ final class Failover extends Campaign {
         expectDigestsAgree(cluster);
         Table table = Figures.table("lost by");
         gaps.forEach((way, figures) -> table.row(figures.row(way.toString())));
-        boolean counted = gaps.keySet().stream().anyMatch(LOST_ALTOGETHER::contains);
+        boolean counted = ways.stream().anyMatch(LOST_ALTOGETHER::contains);
         if (counted) {
             table.row(all.row("a machine"));
+            table.row(ofCoordinators.row("the coordinator's"));
         }
         report().figure("longest by " + Figures.longest(gaps));
         report().table("Loss to next acknowledged write", table);
@@ -125,7 +134,24 @@ final class Failover extends Campaign {
             report().goal(all.median() < MEDIAN_GOAL_MILLIS, "median under %.0f ms: %s", MEDIAN_GOAL_MILLIS, all);
             report().goal(all.at(100) < WORST_GOAL_MILLIS, "worst under %.0f ms: %s", WORST_GOAL_MILLIS, all);
         }
-        report().goal(uncalledFor == 0, "no owner changed uncalled for: %d", uncalledFor);
+        report().expect(uncalledFor == 0, "no owner changed uncalled for: %d", uncalledFor);
+    }
+
+    /// P4 holds even if the owner was the coordinator. If chance has not tried that, the coordinator is made the owner.
+    private void loseCoordinator(MachineCluster cluster, Load running, ClusterStatus settled) throws IOException {
+        Optional<Way> way = ways.stream().filter(LOST_ALTOGETHER::contains).findFirst();
+        if (way.isEmpty() || rounds == 0 || virtualServers > 1) {
+            return;
+        }
+        ClusterStatus now = settled;
+        for (int tries = 1; ofCoordinators.count() == 0 && tries <= TRIES_MAX; tries++) {
+            String coordinator = now.cluster().coordinator();
+            if (now.ownedBy(coordinator).isEmpty()) {
+                var _ = cluster.command("move", "vs1", coordinator);
+            }
+            now = once(cluster, running, rounds + tries, way.get(), awaitSafe(cluster));
+        }
+        report().fault(ofCoordinators.count() > 0, "%d of the lost owners coordinated", ofCoordinators.count());
     }
 
     private ClusterStatus once(MachineCluster cluster, Load running, int round, Way way, ClusterStatus settled)
@@ -164,6 +190,9 @@ final class Failover extends Campaign {
             gaps.computeIfAbsent(way, _ -> new Figures()).add(millis);
             if (LOST_ALTOGETHER.contains(way)) {
                 all.add(millis);
+                if (coordinates) {
+                    ofCoordinators.add(millis);
+                }
             }
             report().say(
                             "round %d, %s of %s%s, owner of %s: next write after %.0f ms",
@@ -174,7 +203,22 @@ final class Failover extends Campaign {
             ClusterStatus.VirtualServer now =
                     cluster.status().virtualServer(server).orElseThrow();
             report().expect(now.epoch().equals(there.epoch()), "%s stays on %s", server, now.owner());
+            Evidence.of(this, cluster).seen(node + " does not reach its heir", it -> it.virtualServer(server)
+                    .filter(cut -> !cut.survivesOwnerLoss() || !cut.heir().equals(there.heir()))
+                    .isPresent());
         }
+        bringBack(cluster, node, way, cutOff);
+        ClusterStatus after = awaitSafe(cluster);
+        if (way != Way.HEIR) {
+            Evidence.of(this, cluster).ownerReplaced(there);
+        }
+        if (way == Way.WIPE) {
+            Evidence.of(this, cluster).replicaLost(there, node);
+        }
+        return after;
+    }
+
+    private void bringBack(MachineCluster cluster, String node, Way way, List<String> cutOff) throws IOException {
         switch (way) {
             case KILL -> cluster.startNode(node);
             case FREEZE -> Processes.signal(cluster.pid(node), "CONT");
@@ -189,7 +233,6 @@ final class Failover extends Campaign {
             }
             case NODES, HEIR -> cluster.reunite(node, cutOff);
         }
-        return awaitSafe(cluster);
     }
 
     private static void lose(MachineCluster cluster, String node, Way way, List<String> cutOff) throws IOException {

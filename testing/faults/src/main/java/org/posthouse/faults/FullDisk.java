@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.MarkedMessage;
 import org.posthouse.testkit.Processes;
@@ -52,11 +53,15 @@ final class FullDisk extends Campaign {
     }
 
     @Override
+    public Optional<String> missing() {
+        String user = System.getProperty("user.name");
+        return user.equals("root")
+                ? super.missing()
+                : Optional.of("only root may mount a small disk, and this is " + user);
+    }
+
+    @Override
     public void run() throws IOException {
-        if (!System.getProperty("user.name").equals("root")) {
-            report().say("skipped: only root may mount a small disk, and this is %s", System.getProperty("user.name"));
-            return;
-        }
         Path disk = Files.createTempDirectory(parent(), "posthouse-disk");
         mount(disk);
         try {
@@ -74,14 +79,18 @@ final class FullDisk extends Campaign {
             List<Long> pids = cluster.processes();
             report().say("%d MB free before mail fills the disk", disk.toFile().getUsableSpace() >> 20);
             RefusedException refusal = untilRefused(cluster);
+            long left = disk.toFile().getUsableSpace() >> 20;
+            report().fault(left < leftMegabytes, "mail filled the disk until it was refused, at %d MB free", left);
             report().expect(
                             refusal.temporary(),
                             "with %d MB free, after %d messages of 1 MB, mail is refused for now: %s",
-                            disk.toFile().getUsableSpace() >> 20,
+                            left,
                             ledger.count(Ledger.Outcome.ACKNOWLEDGED),
                             refusal.answer());
             expectAppendRefused(cluster);
-            report().expect(pids.stream().allMatch(Processes::alive), "every process lives on a full disk");
+            report().expect(
+                            !pids.isEmpty() && pids.stream().allMatch(Processes::alive),
+                            "every process lives on a full disk");
             var _ = expectKept(cluster, ledger);
             expectExpungeWorks(cluster);
             Files.delete(ballast);
@@ -147,7 +156,6 @@ final class FullDisk extends Campaign {
         for (int n = 0; ; n++) {
             try {
                 deliver(cluster, "freed-" + n);
-                report().expect(true, "mail is taken again");
                 return;
             } catch (RefusedException e) {
                 if (System.nanoTime() - deadline > 0) {

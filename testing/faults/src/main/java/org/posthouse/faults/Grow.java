@@ -55,7 +55,12 @@ final class Grow extends Campaign {
                     cluster::addNode,
                     now -> now.nodes().size() == 2 && now.online());
             step(cluster, running, "n3 joins", cluster::addNode, now -> votes(now, 3) && now.safe());
-            step(cluster, running, "n4 joins", cluster::addNode, now -> votes(now, 3) && now.safe());
+            step(
+                    cluster,
+                    running,
+                    "n4 joins",
+                    cluster::addNode,
+                    now -> now.nodes().size() == 4 && votes(now, 3) && now.safe());
             step(cluster, running, "n5 joins", cluster::addNode, now -> votes(now, 5) && now.safe());
             step(cluster, running, "n1 is evicted", () -> cluster.evictNode("n1"), now -> votes(now, 3) && now.safe());
             String owner = cluster.status().virtualServers().getFirst().owner();
@@ -75,6 +80,7 @@ final class Grow extends Campaign {
                     () -> {
                         long pid = status.node(lost).pid();
                         report().expect(Processes.kill(pid), "%s (pid %d) killed", lost, pid);
+                        Evidence.of(this, cluster).processEnded(lost, pid);
                         return cluster.evictNode(lost);
                     },
                     now -> now.nodes().size() == 3 && votes(now, 3) && now.safe());
@@ -101,10 +107,14 @@ final class Grow extends Campaign {
         letPass(BETWEEN_STEPS);
         long begun = System.nanoTime();
         String said = action.run().strip();
-        var _ = cluster.await(what, SAFE_LIMIT, done);
+        ClusterStatus after = cluster.await(what, SAFE_LIMIT, done);
         double seconds = (System.nanoTime() - begun) / 1e9;
         double gap = running.longestGapNanos(begun) / 1e6;
-        report().expect(true, "%s after %.1f s, longest time without a write %.0f ms: %s", what, seconds, gap, said);
+        report().fault(done.test(after), "%s after %.1f s: %s", what, seconds, said);
+        report().expect(
+                        running.next("vs1", System.nanoTime(), SAFE_LIMIT).isPresent(),
+                        "mail goes on; longest time without a write %.0f ms",
+                        gap);
         table.row(what, String.format(Locale.ROOT, "%.1f", seconds), String.format(Locale.ROOT, "%.0f", gap));
     }
 

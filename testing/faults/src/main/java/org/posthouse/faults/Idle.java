@@ -60,6 +60,11 @@ final class Idle extends Campaign {
     }
 
     @Override
+    public boolean hasFault() {
+        return false;
+    }
+
+    @Override
     public void run() throws IOException {
         RunningSample cluster = start(layout());
         var _ = awaitSafe(cluster);
@@ -92,7 +97,7 @@ final class Idle extends Campaign {
         report().say(
                         "the host took %.1f%% of one core meanwhile, which makes everything look dearer",
                         (stolenTicks() - stolen) * MILLIS_PER_TICK / millis * 100);
-        report().expect(cluster.processes().equals(pids), "the same processes run at the end");
+        report().expect(!pids.isEmpty() && cluster.processes().equals(pids), "the same processes run at the end");
         if (virtualServers != super.layout().virtualServers()) {
             return; // The goals are those of the usual layout.
         }

@@ -6,8 +6,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -35,7 +37,9 @@ final class Insisting extends Campaign {
     private static final Duration ANSWER_LIMIT = Duration.ofMinutes(6);
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(20);
     private static final Duration ONWARD_LIMIT = Duration.ofMinutes(3);
+    private static final Duration STAY_DOWN = Duration.ofSeconds(2);
     private static final long AGAIN_MILLIS = 200;
+    private static final int MORE_KILLS_MAX = 8;
 
     /// What is killed.
     enum Victim {
@@ -65,6 +69,9 @@ final class Insisting extends Campaign {
     private final AtomicInteger repeated = new AtomicInteger();
     private final CountDownLatch stop = new CountDownLatch(1);
 
+    /// Front ends by SMTP port. The next client that sends a final dot there kills it, before it can answer.
+    private final Map<Integer, ProcessHandle> doomed = new ConcurrentHashMap<>();
+
     @Override
     public String title() {
         return "kill -9 of " + victims + " under clients that insist, " + rounds + " rounds";
@@ -73,6 +80,11 @@ final class Insisting extends Campaign {
     @Override
     public Duration limit() {
         return Duration.ofMinutes(10L + 3L * rounds);
+    }
+
+    @Override
+    public boolean hasFault() {
+        return rounds > 0;
     }
 
     @Override
@@ -87,15 +99,24 @@ final class Insisting extends Campaign {
             int number = k;
             senders.add(Thread.ofVirtual().name("insisting-" + k).start(() -> send(number, doors, users)));
         }
+        // A front end hides the loss of an owner, so only its own loss makes clients insist.
+        boolean breaks = victims.stream().limit(rounds).anyMatch(Victim.FRONT_END::equals);
         try {
             for (int round = 0; round < rounds; round++) {
                 once(cluster, round, victims.get(round % victims.size()));
+            }
+            // On a busy machine the answer may be quicker than the kill.
+            for (int more = 0; breaks && repeated.get() == 0 && more < MORE_KILLS_MAX; more++) {
+                once(cluster, rounds + more, Victim.FRONT_END);
             }
         } finally {
             stop.countDown();
         }
         join(senders);
-        report().say("%d messages were sent again because no answer came", repeated.get());
+        if (breaks) {
+            report().fault(repeated.get() > 0, "%d messages were sent again because no answer came", repeated.get());
+        }
+        report().figure(repeated.get() + " messages sent again");
         awaitOnward(cluster);
         Ledger.Verdict verdict = expectKept(cluster, ledger());
         report().expect(verdict.sent(Outcome.REFUSED_FOR_GOOD) == 0, "no message was refused with 5xx");
@@ -106,21 +127,26 @@ final class Insisting extends Campaign {
     private void once(RunningSample cluster, int round, Victim victim) throws IOException {
         ClusterStatus before = awaitSafe(cluster);
         letPass(Duration.ofSeconds(1).plus(upTo(Duration.ofSeconds(1))));
+        Evidence evidence = Evidence.of(this, cluster);
         String name;
-        long pid;
         if (victim == Victim.FRONT_END) {
             ClusterStatus.FrontEnd each = before.frontEnds()
                     .get(round / victims.size() % before.frontEnds().size());
             name = each.name();
-            pid = each.pid();
+            ProcessHandle process = ProcessHandle.of(each.pid())
+                    .orElseThrow(() -> new IOException(each.name() + " has ended by itself"));
+            doomed.put(each.ports().get("smtp"), process);
+            evidence.processEnded(name, each.pid());
+            letPass(STAY_DOWN);
         } else {
-            name = before.virtualServers()
-                    .get(random().nextInt(before.virtualServers().size()))
-                    .owner();
-            pid = before.node(name).pid();
+            ClusterStatus.VirtualServer server = before.virtualServers()
+                    .get(random().nextInt(before.virtualServers().size()));
+            name = server.owner();
+            long pid = before.node(name).pid();
+            report().expect(Processes.kill(pid), "round %d: %s (pid %d) killed", round + 1, name, pid);
+            letPass(STAY_DOWN);
+            evidence.ownerReplaced(server);
         }
-        report().expect(Processes.kill(pid), "round %d: %s (pid %d) killed", round + 1, name, pid);
-        letPass(Duration.ofSeconds(2));
         lull().begin();
         cluster.startNode(name);
         if (victim == Victim.FRONT_END) { // a cluster is safe without it, but the mail is read through it
@@ -176,24 +202,26 @@ final class Insisting extends Campaign {
 
     private Outcome insist(byte[] message, List<String> to, List<InetSocketAddress> doors, int first)
             throws InterruptedException {
-        boolean sent = false;
+        boolean unanswered = false;
         long until = System.nanoTime() + ANSWER_LIMIT.toNanos();
         for (int attempt = 0; System.nanoTime() < until; attempt++) {
             InetSocketAddress door = doors.get((first + attempt) % doors.size());
             try (SmtpClient client = SmtpClient.connect(Protocol.SMTP, door, CONNECT_LIMIT)) {
                 client.limit(ANSWER_LIMIT);
                 client.open("load@example.org", to);
-                if (sent) {
+                if (unanswered) {
                     repeated.incrementAndGet();
                 }
-                sent = true;
+                unanswered = true;
                 client.content(message);
+                Optional.ofNullable(doomed.remove(door.getPort())).ifPresent(ProcessHandle::destroyForcibly);
                 var _ = client.answers();
                 return Outcome.ACKNOWLEDGED;
             } catch (RefusedException e) {
                 if (!e.temporary()) {
                     return Outcome.REFUSED_FOR_GOOD;
                 }
+                unanswered = false;
                 Thread.sleep(AGAIN_MILLIS);
             } catch (IOException _) {
                 Thread.sleep(AGAIN_MILLIS); // the other front end, or this one when it is there again

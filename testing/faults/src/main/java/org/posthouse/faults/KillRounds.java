@@ -60,12 +60,18 @@ final class KillRounds extends Campaign {
     }
 
     @Override
+    public boolean hasFault() {
+        return rounds > 0;
+    }
+
+    @Override
     public void run() throws IOException {
         RunningSample cluster = start(layout());
         Ledger ledger = ledger();
         var _ = awaitSafe(cluster);
         try (Load running = Load.start(cluster, ledger, load.pace(), seed())) {
             running.heed(lull());
+            running.awaitFlow();
             List<String> every = cluster.status().nodes().stream()
                     .map(ClusterStatus.Node::name)
                     .toList();
@@ -118,6 +124,11 @@ final class KillRounds extends Campaign {
             waits.add(String.format(Locale.ROOT, "%.0f", millis));
         }
         letPass(STAY_DOWN);
+        Evidence evidence = Evidence.of(this, cluster);
+        evidence.nodeMissed(node);
+        for (String server : owned) {
+            evidence.ownerReplaced(before, server);
+        }
         lull().begin();
         long back = System.nanoTime();
         if (freeze) {

@@ -50,6 +50,11 @@ final class LargeMessage extends Campaign {
     }
 
     @Override
+    public boolean hasFault() {
+        return repeats > 0;
+    }
+
+    @Override
     public void run() throws IOException {
         RunningSample cluster = start(layout());
         Ledger ledger = new Ledger();
@@ -71,7 +76,10 @@ final class LargeMessage extends Campaign {
             compare(running, from, middle, to);
             report().say("refusals: %s", running.refusals());
         }
-        var _ = expectKept(cluster, ledger);
+        List<Ledger.Found> found = ReadBack.everything(cluster);
+        var _ = expectKept(found, ledger);
+        long large = found.stream().filter(each -> each.id().contains("-large-")).count();
+        report().fault(large == 2L * repeats, "%d large messages are there", large);
     }
 
     private static Map<String, String> epochs(ClusterStatus status) {
@@ -110,6 +118,9 @@ final class LargeMessage extends Campaign {
     private void compare(Load running, long from, long middle, long to) {
         Figures without = figures(running.between(from, middle));
         Figures with = figures(running.between(middle, to));
+        if (hasFault()) {
+            report().fault(with.count() > 0, "%d small messages were delivered beside the large ones", with.count());
+        }
         double ratio = with.at(99) / without.at(99);
         report().table(
                         "Small deliveries",

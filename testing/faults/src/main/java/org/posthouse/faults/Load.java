@@ -227,6 +227,25 @@ public final class Load implements AutoCloseable {
         }
     }
 
+    /// Waits until a message has been acknowledged. Before that, "nothing was lost" says nothing.
+    public void awaitFlow() throws IOException {
+        lock.lock();
+        try {
+            long left = Campaign.SAFE_LIMIT.toNanos();
+            while (acknowledgements.isEmpty()) {
+                if (left <= 0) {
+                    throw new IOException("no message was acknowledged; refusals: " + refusals);
+                }
+                left = acknowledged.awaitNanos(left);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /// Acknowledgements of messages whose final dot was sent between these times.
     public List<Acknowledgement> between(long fromNanos, long toNanos) {
         lock.lock();

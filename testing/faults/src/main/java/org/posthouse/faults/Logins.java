@@ -63,12 +63,15 @@ final class Logins extends Campaign {
         List<String> users = addUsers(cluster);
         List<String> before = awaitSafe(cluster).epochs();
         Wave first = wave(cluster, users);
-        report().expect(first.hashes >= count, "password hashes for the first log-ins: %d", first.hashes);
+        report().fault(first.hashes >= count, "password hashes for the first log-ins: %d", first.hashes);
         Figures again = logIn(cluster, users, count);
         Figures single = logIn(cluster, users, 1);
         List<String> after = cluster.status().epochs();
         Wave failedOver = afterFailover(cluster, users);
+        ClusterStatus old = awaitSafe(cluster);
         var _ = cluster.upgrade(Duration.ZERO);
+        List<String> nodes = old.nodes().stream().map(ClusterStatus.Node::name).toList();
+        Evidence.of(this, cluster).processesEnded(old, nodes);
         var _ = awaitSafe(cluster);
         Wave restarted = wave(cluster, users);
         report().expect(
@@ -107,6 +110,7 @@ final class Logins extends Campaign {
         ClusterStatus status = awaitSafe(cluster);
         String owner = status.virtualServers().getFirst().owner();
         report().expect(Processes.kill(status.node(owner).pid()), "%s killed", owner);
+        Evidence.of(this, cluster).ownerReplaced(status.virtualServers().getFirst());
         var _ = cluster.await(
                 "a new owner",
                 SAFE_LIMIT,

@@ -39,15 +39,16 @@ final class MachineFaults {
 
     private final MachineCluster cluster;
     private final CampaignReport report;
+    private final Evidence evidence;
     private final Duration lasting;
     private final Duration validity;
     private final Path authorityCopy;
 
     /// @param validity of certificates
-    MachineFaults(MachineCluster cluster, CampaignReport report, Duration lasting, Duration validity)
-            throws IOException {
+    MachineFaults(Campaign campaign, MachineCluster cluster, Duration lasting, Duration validity) throws IOException {
         this.cluster = cluster;
-        this.report = report;
+        this.report = campaign.report();
+        this.evidence = Evidence.of(campaign, cluster);
         this.lasting = lasting;
         this.validity = validity;
         this.authorityCopy = cluster.copyAuthority();
@@ -83,6 +84,7 @@ final class MachineFaults {
 
     private void full(String node) throws IOException {
         cluster.fillDisk(node, 0);
+        evidence.diskFull(node);
         expectNamed(node + ": disk full", lasting);
         expectGivenAway(node);
         cluster.freeDisk(node);
@@ -121,9 +123,14 @@ final class MachineFaults {
             cluster.removeAuthority(node);
         }
         String before = cluster.operator();
-        long ends = cluster.status().node(node).certificateEnds();
+        ClusterStatus status = cluster.await(
+                node + " says when its certificate ends",
+                Campaign.SAFE_LIMIT,
+                now -> now.node(node).certificateEnds() > 0);
+        long ends = status.node(node).certificateEnds();
         cluster.kill(node);
         expectNamed(node + " is down", Duration.ofMillis(ends - System.currentTimeMillis()));
+        report.fault(System.currentTimeMillis() >= ends, "the certificate of %s ended while it was off", node);
         cluster.operateOn(node, authorityCopy);
         cluster.removeAuthority(before);
         cluster.startNode(node);
@@ -144,6 +151,11 @@ final class MachineFaults {
         Process others = new ProcessBuilder("setsid", "sh", "-c", script).start();
         try {
             Campaign.letPass(lasting);
+            List<Long> used = others.descendants()
+                    .map(each -> Processes.cpuMillis(each.pid()))
+                    .toList();
+            long millis = used.stream().mapToLong(Long::longValue).sum();
+            report.fault(used.size() >= LOAD && millis > 0, "%d other processes computed %d ms", used.size(), millis);
             List<String> after = cluster.status().epochs();
             report.expect(after.equals(before), "no owner changed at load %d: epochs %s, then %s", LOAD, before, after);
             frozen(owner, lasting.dividedBy(5));
@@ -178,6 +190,7 @@ final class MachineFaults {
                 instead.add(status.troubles());
             }
         } while (System.nanoTime() - named < duration.toNanos());
+        report.fault(instead.size() < looks, "%s", trouble);
         report.expect(
                 instead.isEmpty(),
                 "status says '%s' after %.1f s, at %d of %d looks%s",

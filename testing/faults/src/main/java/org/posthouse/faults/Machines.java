@@ -120,8 +120,8 @@ final class Machines extends Campaign {
     }
 
     private void rounds(MachineCluster cluster, Load load) throws IOException {
-        MachineFaults machines = new MachineFaults(
-                cluster, report(), Duration.ofSeconds(seconds), Duration.ofSeconds(certificateSeconds));
+        MachineFaults machines =
+                new MachineFaults(this, cluster, Duration.ofSeconds(seconds), Duration.ofSeconds(certificateSeconds));
         long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(minutes);
         List<Fault> order = new ArrayList<>(faults);
         ClusterStatus well = machines.awaitWell();

@@ -63,8 +63,10 @@ final class Majority extends Campaign {
         report().say("killing %s: %s lose their majority, %s keep theirs", victims, stopped, others);
         try (Load running = Load.start(cluster, ledger, load.pace(), seed())) {
             letPass(Duration.ofSeconds(5));
+            running.awaitFlow();
             long hit = System.nanoTime();
             victims.forEach(node -> Processes.kill(before.node(node).pid()));
+            Evidence.of(this, cluster).processesEnded(before, victims);
             for (String server : others) {
                 expectGoesOn(cluster, ledger, server, user(users, server), hit);
             }
@@ -143,11 +145,7 @@ final class Majority extends Campaign {
                 client.content(MarkedMessage.of(id, user, 2_000));
                 var _ = client.answers();
                 ledger.note(id, user, Ledger.Outcome.ACKNOWLEDGED);
-                report().expect(
-                                true,
-                                "%s takes mail, %.1f s after the event",
-                                server,
-                                (System.nanoTime() - since) / 1e9);
+                report().say("%s takes mail, %.1f s after the event", server, (System.nanoTime() - since) / 1e9);
                 return;
             } catch (RefusedException e) {
                 last = e;

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.posthouse.cluster.moves.MailMove;
@@ -41,7 +42,7 @@ final class Moves extends Campaign {
     private static final Duration MOVE_LIMIT = Duration.ofMinutes(20);
     private static final Duration BETWEEN_TURNS = Duration.ofMillis(500);
     private static final int SMALL_MESSAGES = 100;
-    private static final int TRIES_MAX = 4;
+    private static final int TRIES_MAX = 10;
 
     /// Whose owner is killed.
     enum Side {
@@ -112,6 +113,7 @@ final class Moves extends Campaign {
             try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
                     Load running = Load.start(sent, cluster.smtpDoors(), homes(), load.pace(), seed())) {
                 running.heed(lull());
+                running.awaitFlow();
                 followers.forEach(each -> threads.execute(() -> follow(each, stop)));
                 try {
                     allRounds();
@@ -192,7 +194,7 @@ final class Moves extends Campaign {
                 for (int tries = 0; !hit && tries < TRIES_MAX; tries++) {
                     hit = round(phase, side);
                 }
-                report().goal(hit, "the owner of the %s was killed in the phase %s", side, phase);
+                report().fault(hit, "the owner of the %s was killed in the phase %s", side, phase);
             }
         }
     }
@@ -214,19 +216,22 @@ final class Moves extends Campaign {
         boolean cancelled = phase == Phase.CANCELLING;
         String to = other(homes().get(users.getFirst()));
         begin(to, cancelled ? "10K" : "none");
-        ClusterStatus.Node victim = status.node(status.virtualServer(side == Side.TARGET ? to : other(to))
-                .orElseThrow()
-                .owner());
+        ClusterStatus.VirtualServer server =
+                status.virtualServer(side == Side.TARGET ? to : other(to)).orElseThrow();
+        ClusterStatus.Node victim = status.node(server.owner());
         // The long phases are those of the large mailbox.
         boolean large = phase == Phase.COPYING || phase == Phase.CHECKING;
-        Optional<MailMove> seen = watch.await(
-                cancelled ? Phase.COPYING : phase, move -> !large || move.name().equals(users.getFirst()), MOVE_LIMIT);
+        Predicate<MailMove> wanted = move -> !large || move.name().equals(users.getFirst());
         if (cancelled) {
+            watch.await(Phase.COPYING, MOVE_LIMIT);
             letPass(upTo(Duration.ofSeconds(2)));
             watch.cancelAll();
         } else if (phase == Phase.COPYING) {
+            watch.await(phase, wanted, MOVE_LIMIT);
             letPass(upTo(Duration.ofMillis(300 + messages / 10)));
         }
+        // Nothing comes between this look and the kill.
+        Optional<MailMove> seen = watch.await(phase, wanted, MOVE_LIMIT);
         if (seen.isPresent() && !Processes.kill(victim.pid())) {
             throw new IOException("process " + victim.pid() + " does not end");
         }
@@ -239,6 +244,7 @@ final class Moves extends Campaign {
                         .orElse(phase + " was missed"),
                 to);
         if (seen.isPresent()) {
+            Evidence.of(this, cluster).ownerReplaced(server);
             lull().begin();
             cluster.startNode(victim.name());
         }

@@ -74,6 +74,11 @@ final class Pop3Downloads extends Campaign {
     }
 
     @Override
+    public boolean hasFault() {
+        return rounds > 0;
+    }
+
+    @Override
     public void run() throws IOException {
         RunningSample cluster = start(layout());
         cluster.command("resource", "create", SERVER + "/pop3", "--type=pop3", "--online");
@@ -84,11 +89,13 @@ final class Pop3Downloads extends Campaign {
                 .allMatch(each -> each.ports().containsKey("pop3")));
         for (int round = 0; round < rounds; round++) {
             ClusterStatus status = awaitSafe(cluster);
-            ClusterStatus.Node owner = status.node(awaitHeir(cluster, SERVER).owner());
+            ClusterStatus.VirtualServer before = awaitHeir(cluster, SERVER);
+            ClusterStatus.Node owner = status.node(before.owner());
             String signal = round % 4 == 3 ? "STOP" : "KILL";
             try (Pop3Client client = Pop3Client.connect(cluster.pop3(1), REPLY_LIMIT)) {
                 report().say("round %d: SIG%s to %s %s", round + 1, signal, owner.name(), Moment.of(round));
                 session(client, round, owner.pid(), signal);
+                Evidence.of(this, cluster).ownerReplaced(before);
             } finally {
                 if (signal.equals("STOP")) {
                     Processes.signal(owner.pid(), "CONT");

@@ -44,6 +44,11 @@ final class PowerLoss extends Campaign {
     }
 
     @Override
+    public boolean hasFault() {
+        return rounds > 0;
+    }
+
+    @Override
     public void run() throws IOException {
         RunningSample cluster = start(layout().with("POSTHOUSE_FLUSH_BYTES", Long.toString(flushBytes)));
         Ledger ledger = ledger();
@@ -51,6 +56,7 @@ final class PowerLoss extends Campaign {
         var _ = awaitSafe(cluster);
         try (Load running = Load.start(cluster, ledger, load.pace(), seed())) {
             running.heed(lull());
+            running.awaitFlow();
             for (int round = 1; round <= rounds; round++) {
                 once(cluster, ledger, running, back, round);
             }
@@ -72,6 +78,7 @@ final class PowerLoss extends Campaign {
         long acknowledged = ledger.count(Ledger.Outcome.ACKNOWLEDGED);
         List<String> names =
                 before.nodes().stream().map(ClusterStatus.Node::name).toList();
+        Evidence.of(this, cluster).processesEnded(before, names);
         lull().begin();
         forEach(names, cluster::startNode);
         for (ClusterStatus.VirtualServer server : before.virtualServers()) {

@@ -76,6 +76,11 @@ final class PublicAddressLoss extends Campaign {
     }
 
     @Override
+    public boolean hasFault() {
+        return rounds > 0;
+    }
+
+    @Override
     public void run() throws IOException {
         MachineCluster cluster = machines(folder -> MachineCluster.startWithoutFrontEnds(folder, nodes));
         frontEnds = cluster.status().frontEnds().stream()
@@ -121,8 +126,11 @@ final class PublicAddressLoss extends Campaign {
             }
             case COORDINATOR -> cluster.kill(coordinator);
         }
-        if (way != Way.COORDINATOR) {
-            var _ = asking.next(hit, holder, ANSWER_LIMIT);
+        if (way == Way.COORDINATOR) {
+            Evidence.of(this, cluster).processEnded(coordinator, cluster.pid(coordinator));
+        } else {
+            String next = asking.next(hit, holder, ANSWER_LIMIT);
+            report().fault(!next.equals(holder), "%s answers in place of %s", next, holder);
         }
         letPass(STAY_LOST);
         switch (way) {

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.MachineCluster;
 import org.posthouse.testkit.RunningCluster;
 
@@ -23,6 +24,7 @@ final class ReleaseUpgrade {
     private final Path current = RunningCluster.launcher().orElseThrow();
     private final MachineCluster cluster;
     private final ThreeReplicas replicas;
+    private final Evidence evidence;
 
     /// Starts a cluster of the earlier release.
     ReleaseUpgrade(Campaign campaign, Path earlier) throws IOException {
@@ -30,6 +32,7 @@ final class ReleaseUpgrade {
         this.earlier = earlier;
         this.cluster = campaign.machines(folder -> MachineCluster.startFrom(earlier, folder, ThreeReplicas.SIZE));
         this.replicas = new ThreeReplicas(campaign, cluster);
+        this.evidence = Evidence.of(campaign, cluster);
     }
 
     void run(Load.Pace pace) throws IOException {
@@ -42,11 +45,16 @@ final class ReleaseUpgrade {
         try (Load load = Load.start(cluster, campaign.ledger(), pace, campaign.seed())) {
             fillNewFromOld();
             fillOldFromNew();
+            long n1 = cluster.pid("n1");
+            long n2 = cluster.pid("n2");
             long begun = System.nanoTime();
             report.say("%s", restartNodes().strip());
             long gap = load.longestGapNanos(begun);
             report.goal(gap <= RollingUpgrade.GAP_MAX.toNanos(), "longest time without a write %.0f ms", gap / 1e6);
+            evidence.processEnded("n1", n1);
+            evidence.processEnded("n2", n2);
             cluster.kill("f1");
+            evidence.processEnded("f1", cluster.pid("f1"));
             cluster.startFrontEnd("f1");
             campaign.awaitSafe(cluster);
             report.say(
@@ -72,6 +80,7 @@ final class ReleaseUpgrade {
     private void fillNewFromOld() throws IOException {
         replicas.moveTo(replicas.on("n1"));
         cluster.kill("n3");
+        evidence.processEnded("n3", cluster.pid("n3"));
         long index = replicas.owner().appliedIndex();
         int missed = 0;
         for (; replicas.owner().logStart() <= index + 1; missed += BATCH_MEGABYTES) {
@@ -88,11 +97,14 @@ final class ReleaseUpgrade {
 
     private void fillOldFromNew() throws IOException {
         replicas.send(BATCH_MEGABYTES); // so that the snapshot is one that this release made
+        ClusterStatus.VirtualServer before =
+                cluster.status().virtualServer(ReplicaProbe.SERVER).orElseThrow();
         cluster.kill("n2");
         cluster.install(earlier);
         cluster.rebuild("n2");
         cluster.install(current);
         replicas.moveTo(replicas.on("n2"));
+        evidence.replicaLost(before, "n2");
         campaign.report().say("n2 was wiped and refilled with the earlier release, and is the owner");
     }
 

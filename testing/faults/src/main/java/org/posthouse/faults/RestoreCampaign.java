@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -184,35 +185,35 @@ final class RestoreCampaign extends Campaign {
         Path aside = Files.move(pack, Path.of(backup, "aside"));
         program(machine.folder().resolve("mkfifo.log"), "mkfifo", pack.toString());
         long begun = System.nanoTime();
-        try (var operator = Executors.newVirtualThreadPerTaskExecutor()) {
-            Future<String> setup =
-                    operator.submit(() -> machine.setUp(List.of("setup", "--restore", backup, "--key-file", key)));
+        FutureTask<String> setup =
+                new FutureTask<>(() -> machine.setUp(List.of("setup", "--restore", backup, "--key-file", key)));
+        Thread.startVirtualThread(setup);
+        try {
+            while (!user.served()) {
+                if (setup.isDone() || System.nanoTime() - begun > COMMAND_LIMIT.toNanos()) {
+                    throw new IOException("no user was served during the restore: " + setup);
+                }
+                LockSupport.parkNanos(Duration.ofMillis(500).toNanos());
+            }
+            report().say("users are served %.1f s after the start of setup", (System.nanoTime() - begun) / 1e9);
+            user.work();
+            Wait.until(
+                    "new mail is accepted",
+                    () -> ledger().count(Ledger.Outcome.ACKNOWLEDGED) > (days + 1L) * MAILBOXES.size());
+            report().expect(
+                            machine.command("status").contains("Mail is being restored: ") && !setup.isDone(),
+                            "status shows the progress, and setup waits");
+        } finally {
+            sending.writeLock().lock(); // A message without an answer could arrive twice.
             try {
-                while (!user.served()) {
-                    if (setup.isDone() || System.nanoTime() - begun > COMMAND_LIMIT.toNanos()) {
-                        throw new IOException("no user was served during the restore: " + setup);
-                    }
-                    LockSupport.parkNanos(Duration.ofMillis(500).toNanos());
-                }
-                report().say("users are served %.1f s after the start of setup", (System.nanoTime() - begun) / 1e9);
-                user.work();
-                Wait.until(
-                        "new mail is accepted",
-                        () -> ledger().count(Ledger.Outcome.ACKNOWLEDGED) > (days + 1L) * MAILBOXES.size());
-                report().expect(
-                                machine.command("status").contains("Mail is being restored: ") && !setup.isDone(),
-                                "status shows the progress, and setup waits");
+                machine.end();
             } finally {
-                sending.writeLock().lock(); // A message without an answer could arrive twice.
-                try {
-                    machine.end();
-                } finally {
-                    sending.writeLock().unlock();
-                }
+                sending.writeLock().unlock();
             }
         }
+        Wait.until("setup ends with its machine", setup::isDone);
+        report().fault(setup.state() == Future.State.FAILED, "the new machine died in mid-restore");
         Files.move(aside, pack, StandardCopyOption.REPLACE_EXISTING);
-        report().say("the new machine is killed in mid-restore");
     }
 
     static void program(Path log, String... line) throws IOException {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.MachineCluster;
+import org.posthouse.testkit.Processes;
 import org.posthouse.testkit.RunningSample;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -66,6 +67,7 @@ final class RollingUpgrade extends Campaign {
         Ledger ledger = new Ledger();
         Map<String, Long> before = pids(awaitSafe(cluster));
         try (Load running = Load.start(cluster, ledger, load.pace(), seed())) {
+            running.awaitFlow();
             long begun = System.nanoTime();
             report().say("upgrading; each node waits until the cluster is safe again, about a minute");
             String said = cluster.upgrade(CLIENTS_AFTER).strip();
@@ -84,8 +86,10 @@ final class RollingUpgrade extends Campaign {
                         after.keySet().equals(before.keySet()),
                         "the same nodes and front ends run: %s",
                         after.keySet());
-        before.forEach((name, pid) ->
-                report().expect(!pid.equals(after.get(name)), "%s is another process than before", name));
+        before.forEach((name, pid) -> report().fault(
+                        !pid.equals(after.get(name)) && !Processes.alive(pid),
+                        "%s is another process than before",
+                        name));
         Ledger.Verdict verdict = expectKept(cluster, ledger);
         report().expect(verdict.sent(Ledger.Outcome.REFUSED_FOR_GOOD) == 0, "no message was refused with 5xx");
         expectDigestsAgree(cluster);

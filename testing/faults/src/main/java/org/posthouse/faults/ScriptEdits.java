@@ -39,6 +39,11 @@ final class ScriptEdits extends Campaign {
     }
 
     @Override
+    public boolean hasFault() {
+        return rounds > 0;
+    }
+
+    @Override
     public void run() throws IOException {
         RunningSample cluster = start(layout());
         cluster.await("the front ends offer ManageSieve", SAFE_LIMIT, now -> now.frontEnds().stream()
@@ -47,11 +52,13 @@ final class ScriptEdits extends Campaign {
                 cluster.sieve(1), "user1@example.org", RunningSample.PASSWORD, Duration.ofMinutes(3))) {
             client.ok("PUTSCRIPT \"0\" \"keep;\"");
             for (int round = 0; round < rounds; round++) {
-                ClusterStatus.Node owner =
-                        awaitSafe(cluster).node(awaitHeir(cluster, "vs1").owner());
+                ClusterStatus status = awaitSafe(cluster);
+                ClusterStatus.VirtualServer before = awaitHeir(cluster, "vs1");
+                ClusterStatus.Node owner = status.node(before.owner());
                 boolean freeze = round % 3 == 1;
                 try {
                     edit(client, round * EDITS, owner.pid(), freeze);
+                    Evidence.of(this, cluster).ownerReplaced(before);
                 } finally {
                     if (freeze) {
                         Processes.signal(owner.pid(), "CONT");

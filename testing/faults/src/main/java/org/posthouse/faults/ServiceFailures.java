@@ -77,8 +77,8 @@ final class ServiceFailures extends Campaign {
                     SERVER + " has moved",
                     SAFE_LIMIT,
                     now -> server(now).online() && !server(now).owner().equals(owner));
-            report().expect(
-                            true,
+            report().fault(
+                            !server(moved).owner().equals(owner),
                             "failure %d: moved to %s",
                             RESTARTS + 1,
                             server(moved).owner());

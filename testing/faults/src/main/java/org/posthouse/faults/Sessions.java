@@ -96,6 +96,11 @@ final class Sessions extends Campaign {
     }
 
     @Override
+    public boolean hasFault() {
+        return ways.stream().limit(rounds).anyMatch(way -> way != Way.STAY);
+    }
+
+    @Override
     public void run() throws IOException {
         MachineCluster cluster = machines(folder -> MachineCluster.start(folder, 3, 1, false));
         List<String> names = users(cluster);
@@ -105,7 +110,7 @@ final class Sessions extends Campaign {
             begin(cluster, names);
             report().say("%d sessions of %d users have begun", kept.size(), names.size());
             for (int round = 1; round <= rounds; round++) {
-                once(cluster, round, ways.get((round - 1) % ways.size()));
+                once(cluster, running, round, ways.get((round - 1) % ways.size()));
             }
             running.stop();
             report().say("refusals of mail: %s", running.refusals());
@@ -140,7 +145,7 @@ final class Sessions extends Campaign {
         });
     }
 
-    private void once(MachineCluster cluster, int round, Way way) throws IOException {
+    private void once(MachineCluster cluster, Load running, int round, Way way) throws IOException {
         ClusterStatus.VirtualServer before = awaitHeir(cluster, SERVER);
         String node = before.owner();
         kept.forEach(KeptSession::longest);
@@ -153,6 +158,7 @@ final class Sessions extends Campaign {
             }
             case STAY -> {}
         }
+        long lost = System.nanoTime();
         letPass(AFTERWARDS);
         List<ImapConversation.Pause> waited = kept.stream()
                 .filter(KeptSession::timed)
@@ -175,6 +181,8 @@ final class Sessions extends Campaign {
                         kept.size() - failures.size(),
                         kept.size());
         failures.forEach(failure -> report().say("%s", failure));
+        // The old owner stays away until another has taken mail.
+        report().expect(running.next(SERVER, lost, SAFE_LIMIT).isPresent(), "%s takes mail", SERVER);
         lull().begin();
         switch (way) {
             case KILL -> cluster.startNode(node);
@@ -184,6 +192,12 @@ final class Sessions extends Campaign {
             case WIPE -> cluster.rebuild(node);
         }
         var _ = awaitSafe(cluster);
+        if (way != Way.STAY) {
+            Evidence.of(this, cluster).ownerReplaced(before);
+        }
+        if (way == Way.WIPE) {
+            Evidence.of(this, cluster).replicaLost(before, node);
+        }
     }
 
     private List<String> failures() {
@@ -202,7 +216,7 @@ final class Sessions extends Campaign {
         failures.forEach(report()::failed);
         int turns = kept.stream().mapToInt(KeptSession::turns).sum();
         report().expect(
-                        failures.isEmpty(),
+                        failures.isEmpty() && turns > 0,
                         "%d sessions kept their connections over %d losses and moves, in %d turns",
                         kept.size(),
                         rounds,

@@ -73,6 +73,11 @@ final class SharedOwner extends Campaign {
     }
 
     @Override
+    public boolean hasFault() {
+        return rounds > 0;
+    }
+
+    @Override
     public void run() throws IOException {
         RunningSample cluster = start(layout());
         create(cluster);
@@ -87,6 +92,7 @@ final class SharedOwner extends Campaign {
                     once(cluster, running, round, way);
                 }
             }
+            var _ = awaitSafe(cluster); // The last owner, too, comes back under load.
             running.stop();
             report().say("refusals: %s", running.refusals());
         }
@@ -130,6 +136,7 @@ final class SharedOwner extends Campaign {
         ClusterStatus after = cluster.await(name + " is online elsewhere", SAFE_LIMIT, now -> now.virtualServer(name)
                 .filter(server -> server.online() && !server.owner().equals(before.owner()))
                 .isPresent());
+        report().fault(!after.ownedBy(before.owner()).contains(name), "%s left %s", name, before.owner());
         Optional<Load.Acknowledgement> next = running.next(name, System.nanoTime(), NEXT_WRITE_LIMIT);
         if (next.isEmpty()) {
             report().failed(name + " acknowledged no write within " + NEXT_WRITE_LIMIT.toSeconds() + " s after "

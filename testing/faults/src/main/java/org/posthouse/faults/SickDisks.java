@@ -61,6 +61,7 @@ final class SickDisks extends Campaign {
         String full = awaitSafe(cluster).virtualServer(SERVER).orElseThrow().owner();
         try (Load running = Load.start(cluster, ledger, load.pace(), seed())) {
             letPass(Duration.ofSeconds(3));
+            running.awaitFlow();
             cluster.fillDisk(full, LEFT_MEGABYTES);
             expectMoved(cluster, full, "full", SAFE_LIMIT);
             expectNamed(cluster, full, "full");
@@ -71,8 +72,10 @@ final class SickDisks extends Campaign {
             cluster.fillDisk(full, 0);
             letPass(Duration.ofSeconds(fullSeconds));
             cluster.fillDisk(full, 0);
+            Evidence.of(this, cluster).diskFull(full);
             report().say("%s was full for %d s; it is killed, freed and started", full, fullSeconds);
             cluster.kill(full);
+            Evidence.of(this, cluster).processEnded(full, cluster.pid(full));
             cluster.freeDisk(full);
             cluster.startNode(full);
             ClusterStatus back = awaitSafe(cluster);
@@ -83,6 +86,7 @@ final class SickDisks extends Campaign {
                     .findFirst()
                     .orElseThrow();
             cluster.kill(lost);
+            Evidence.of(this, cluster).processEnded(lost, cluster.pid(lost));
             ClusterStatus two = cluster.await(
                     "two of three go on without " + lost,
                     SAFE_LIMIT,
@@ -106,7 +110,8 @@ final class SickDisks extends Campaign {
         try {
             check.act(node);
             // A write that meets a hung disk moves the server before the node's probe has judged the disk.
-            var _ = cluster.await("status names the hung disk", HUNG_LIMIT, now -> namesSlowDisk(now, node));
+            ClusterStatus hung = cluster.await("status names the disk", HUNG_LIMIT, now -> namesSlowDisk(now, node));
+            report().fault(namesSlowDisk(hung, node), "the disk of %s hangs", node);
             expectNamed(cluster, node, "slow");
         } finally {
             cluster.repairDisk(node);
@@ -135,8 +140,8 @@ final class SickDisks extends Campaign {
                 .filter(VirtualServer::online)
                 .filter(server -> !server.owner().equals(from))
                 .isPresent());
-        report().expect(
-                        true,
+        report().fault(
+                        !after.ownedBy(from).contains(SERVER),
                         "%.1f s after the disk of %s is %s, %s has %s",
                         (System.nanoTime() - begun) / 1e9,
                         from,

@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.Installed;
+import org.posthouse.testkit.Processes;
 import org.posthouse.testkit.RunningSample;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,6 +28,9 @@ final class Starve extends Campaign {
     private static final Path STRESS = Path.of("/usr/bin/stress-ng");
     private static final Duration LOOK = Duration.ofSeconds(10);
     private static final long NAP_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    /// A twentieth of one processor, far less than its share at equal nice.
+    private static final long STRESS_MILLIS_PER_MINUTE_MIN = 3_000;
 
     @Option(names = "--minutes", defaultValue = "60", description = "Default: ${DEFAULT-VALUE}.")
     private int minutes;
@@ -57,6 +61,11 @@ final class Starve extends Campaign {
     }
 
     @Override
+    public boolean hasFault() {
+        return minutes > 0;
+    }
+
+    @Override
     public void run() throws IOException {
         RunningSample cluster = start(layout());
         Ledger ledger = new Ledger();
@@ -69,11 +78,16 @@ final class Starve extends Campaign {
         Thread naps = Thread.ofPlatform().daemon().name("naps").start(this::nap);
         int changes = 0;
         try (Load running = Load.start(cluster, ledger, load.pace(), seed())) {
+            running.awaitFlow();
             long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(minutes);
             while (System.nanoTime() - end < 0) {
                 letPass(LOOK);
                 changes += changed(epochs, cluster);
             }
+            long used = stress.descendants()
+                    .mapToLong(hog -> Processes.cpuMillis(hog.pid()))
+                    .sum();
+            report().fault(used >= minutes * STRESS_MILLIS_PER_MINUTE_MIN, "stress-ng computed for %d ms", used);
             running.stop();
             report().say("refusals: %s", running.refusals());
         } finally {
@@ -83,8 +97,10 @@ final class Starve extends Campaign {
         }
         var _ = expectKept(cluster, ledger);
         expectDigestsAgree(cluster);
-        report().goal(
-                        changes == 0,
+        // The looks above may all have gone unanswered.
+        boolean same = awaitSafe(cluster).epochs().equals(begun.epochs());
+        report().expect(
+                        changes == 0 && same,
                         "no owner changed in %d min: %d; this process once waited %.0f ms for a processor",
                         minutes,
                         changes,

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.MachineCluster;
@@ -104,6 +105,15 @@ final class Stretched extends Campaign {
 
     private String farNode() {
         return "n" + (2 * perSite + 2);
+    }
+
+    private String nodeOf(String site) {
+        return switch (site) {
+            case "a" -> "n1";
+            case "b" -> "n" + (1 + perSite);
+            case FAR -> farNode();
+            default -> witness();
+        };
     }
 
     @Override
@@ -207,23 +217,30 @@ final class Stretched extends Campaign {
                         "Final dot to answer",
                         Figures.table("far copy").row(without.row("without")).row(with.row("with")));
         report().figure(String.format("median commit %.0f ms, with far copy %.0f ms", without.median(), with.median()));
+        report().fault(
+                        without.median() >= delayMillis || with.median() >= delayMillis,
+                        "commits take the %d ms between the sites",
+                        delayMillis);
         report().goal(
                         with.median() < without.median() + farDelayMillis / 4.0,
                         "a far copy %d ms away does not slow commits",
                         farDelayMillis);
+        // Only a goal, since a machine that is starved of processor time can cause a failover.
         report().goal(
                         after.epochs().equals(epochs),
                         "no failover in %d s: %s, then %s",
                         seconds,
                         epochs,
                         after.epochs());
+        Set<String> farRoles = after.virtualServers().stream()
+                .flatMap(server -> server.replicas().stream())
+                .filter(replica -> replica.node().equals(farNode()))
+                .map(ClusterStatus.Replica::role)
+                .collect(Collectors.toSet());
         report().expect(
-                        !after.node(farNode()).votes()
-                                && after.virtualServers().stream()
-                                        .flatMap(server -> server.replicas().stream())
-                                        .filter(replica -> replica.node().equals(farNode()))
-                                        .allMatch(replica -> replica.role().equals("far-copy")),
-                        "the far copy has no vote");
+                        !after.node(farNode()).votes() && farRoles.equals(Set.of("far-copy")),
+                        "the far copy has no vote: %s",
+                        farRoles);
     }
 
     private static Figures commits(Load running, Duration during) throws IOException {
@@ -243,7 +260,9 @@ final class Stretched extends Campaign {
                 ClusterStatus before = cluster.status();
                 long cut = System.nanoTime();
                 site.getValue().cut();
-                letPass(Duration.ofSeconds(cutSeconds));
+                letPass(Duration.ofSeconds(cutSeconds).dividedBy(2));
+                Evidence.of(this, cluster).nodeMissed(nodeOf(site.getKey()));
+                letPass(Duration.ofSeconds(cutSeconds).minusNanos(System.nanoTime() - cut));
                 for (ClusterStatus.VirtualServer server : before.virtualServers()) {
                     boolean served = running.next(server.name(), cut + AFTER_CUT.toNanos(), SAFE_LIMIT)
                             .isPresent();
@@ -279,6 +298,7 @@ final class Stretched extends Campaign {
         send(new Ledger(), nearDoors, users, seed() + 1);
         for (String machine : with(with(nodes(1, 2 * perSite + 1), "f1"), "f2")) {
             cluster.kill(machine);
+            Evidence.of(this, cluster).processEnded(machine, cluster.pid(machine));
         }
         links.remove(FAR).close();
         cluster.kill(farNode());

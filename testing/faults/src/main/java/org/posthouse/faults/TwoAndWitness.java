@@ -54,8 +54,10 @@ final class TwoAndWitness extends Campaign {
             returns(cluster, WITNESS);
             expectWrites(running, lose(cluster, WITNESS), "without " + WITNESS);
             letPass(Duration.ofSeconds(1));
+            VirtualServer before = cluster.status().virtualServer("vs1").orElseThrow();
             Wipe.delete(cluster.folder().resolve(WITNESS));
             returns(cluster, WITNESS);
+            Evidence.of(this, cluster).replicaLost(before, WITNESS);
 
             String second = owner(cluster);
             report().expect(!second.equals(first), "%s owns vs1 now, nothing went back", second);
@@ -83,6 +85,7 @@ final class TwoAndWitness extends Campaign {
         long pid = cluster.status().node(node).pid();
         long now = System.nanoTime();
         report().expect(Processes.kill(pid), "%s (pid %d) killed", node, pid);
+        Evidence.of(this, cluster).processEnded(node, pid);
         return now;
     }
 

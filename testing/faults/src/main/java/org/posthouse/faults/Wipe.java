@@ -57,6 +57,7 @@ final class Wipe extends Campaign {
                 .toList();
         try (Load running = Load.start(cluster, ledger, load.pace(), seed())) {
             letPass(Duration.ofSeconds(seconds));
+            running.awaitFlow();
             long stopped = System.nanoTime();
             cluster.stopNode(node);
             delete(cluster.folder().resolve(node));
@@ -75,6 +76,9 @@ final class Wipe extends Campaign {
             cluster.startNode(node);
             ClusterStatus after = awaitSafe(cluster);
             report().say("safe again %.1f s after its start", (System.nanoTime() - started) / 1e9);
+            for (ClusterStatus.VirtualServer server : held) {
+                Evidence.of(this, cluster).replicaLost(server, node);
+            }
             expectReplicasRisen(before, after, node);
             running.stop();
             report().say("refusals: %s", running.refusals());
@@ -88,20 +92,12 @@ final class Wipe extends Campaign {
     /// (docs/design/replication.md).
     private void expectReplicasRisen(ClusterStatus before, ClusterStatus after, String node) {
         for (ClusterStatus.VirtualServer server : after.virtualServers()) {
-            int old = incarnation(before.virtualServer(server.name()).orElseThrow(), node);
-            int now = incarnation(server, node);
+            int old = Evidence.incarnation(before.virtualServer(server.name()).orElseThrow(), node);
+            int now = Evidence.incarnation(server, node);
             if (old >= 0 && now >= 0) {
                 report().expect(now > old, "%s on %s is incarnation %d, after %d", server.name(), node, now, old);
             }
         }
-    }
-
-    private static int incarnation(ClusterStatus.VirtualServer server, String node) {
-        return server.replicas().stream()
-                .filter(replica -> replica.node().equals(node))
-                .mapToInt(ClusterStatus.Replica::incarnation)
-                .max()
-                .orElse(-1);
     }
 
     /// Deletes a node's folder.
