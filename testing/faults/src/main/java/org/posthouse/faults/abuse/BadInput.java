@@ -5,7 +5,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.posthouse.bench.Table;
 import org.posthouse.faults.Campaign;
 import org.posthouse.faults.abuse.Abuse.Misbehaved;
@@ -28,6 +30,10 @@ public final class BadInput extends Campaign {
 
     /// Clients cost virtual threads; these are the carriers, and those of libraries.
     private static final int THREADS_MAX = 300;
+
+    /// How the outcome of a probe begins if the server has refused it, by protocol.
+    private static final Map<String, Pattern> REFUSALS =
+            new TreeMap<>(Map.of("SMTP", Pattern.compile("5\\d\\d "), "IMAP", Pattern.compile("(\\S+ )?(BAD|NO) ")));
 
     @Option(
             names = "--repeats",
@@ -71,9 +77,16 @@ public final class BadInput extends Campaign {
         for (int round = 1; round <= repeats; round++) {
             Victim victim = new Victim(
                     cluster.smtp(1), cluster.submission(1), cluster.imap(1), "user" + round + "@example.org", random());
+            List<String> outcomes = new ArrayList<>();
             for (Probe probe : probes) {
-                attempt(probe, victim, door, round);
+                attempt(probe, victim, door, round).ifPresent(outcomes::add);
             }
+            REFUSALS.forEach((protocol, refusal) -> {
+                long count = outcomes.stream()
+                        .filter(outcome -> refusal.matcher(outcome).lookingAt())
+                        .count();
+                report().fault(count > 0, "the %s refused %d kinds of bad input by %s", door, count, protocol);
+            });
             memory.row("after round " + round, megabytes(pids));
             for (long pid : pids) {
                 first.putIfAbsent(pid, Processes.residentBytes(pid));
@@ -94,14 +107,17 @@ public final class BadInput extends Campaign {
         report().expect(cluster.status().online(), "every virtual server is online");
     }
 
-    private void attempt(Probe probe, Victim victim, String door, int round) {
+    /// @return what the server did, unless that was wrong
+    private Optional<String> attempt(Probe probe, Victim victim, String door, int round) {
         try {
             String outcome = probe.attempt().on(victim);
             if (round == 1) {
-                report().expect(true, "%s, %s: %s", door, probe.name(), outcome);
+                report().say("%s, %s: %s", door, probe.name(), outcome);
             }
+            return Optional.of(outcome);
         } catch (Misbehaved | IOException e) {
             report().failed(door + ", " + probe.name() + ": " + e.getMessage());
+            return Optional.empty();
         }
     }
 

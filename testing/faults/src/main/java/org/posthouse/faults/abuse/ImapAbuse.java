@@ -71,6 +71,8 @@ final class ImapAbuse {
             try {
                 client.raw(line);
                 answer = client.rawLine();
+            } catch (SocketTimeoutException _) {
+                throw new Misbehaved("neither answered nor hung up");
             } catch (IOException _) {
                 return "hung up";
             }

@@ -6,6 +6,7 @@ import static org.posthouse.faults.abuse.Abuse.brief;
 import static org.posthouse.faults.abuse.Abuse.longLine;
 
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -79,11 +80,18 @@ final class SmtpAbuse {
     private static String refuses(Victim victim, byte[] line) throws IOException, Misbehaved {
         try (SmtpClient client = connect(victim)) {
             client.raw(line);
-            Optional<Reply> answer = reply(client);
-            if (answer.isPresent() && answer.get().positive()) {
-                throw new Misbehaved("answered " + answer.get());
+            Reply answer;
+            try {
+                answer = client.reply();
+            } catch (SocketTimeoutException _) {
+                throw new Misbehaved("neither answered nor hung up");
+            } catch (IOException _) {
+                return "hung up";
             }
-            return answer.map(reply -> brief(reply.toString())).orElse("hung up");
+            if (answer.positive()) {
+                throw new Misbehaved("answered " + answer);
+            }
+            return brief(answer.toString());
         }
     }
 

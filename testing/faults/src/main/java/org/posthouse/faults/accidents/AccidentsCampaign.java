@@ -132,6 +132,7 @@ public final class AccidentsCampaign extends Campaign {
 
     private boolean holds(Accident accident, Stage stage) throws IOException {
         int failures = report().failures().size();
+        int misses = report().misses().size();
         long begun = System.nanoTime();
         try (Scene scene = new Scene(this, stage, accident, perSecond)) {
             try {
@@ -144,9 +145,10 @@ public final class AccidentsCampaign extends Campaign {
                 report().failed(accident.name() + " could not go on: " + e);
             }
             boolean held = report().failures().size() == failures;
+            String verdict = report().misses().size() == misses ? "held" : "GOAL MISSED";
             results.row(
                     accident.name(),
-                    held ? "held" : "FAILED",
+                    held ? verdict : "FAILED",
                     TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun),
                     held ? scene.longestGapMillis() : "");
             return held;

@@ -30,6 +30,7 @@ final class AllStartAtOnce implements Accident {
         for (String machine : List.of("f1", "n1", "n2", "n3")) {
             scene.cluster().kill(machine);
         }
+        scene.expectOff("f1", "n1", "n2", "n3");
         int logged = room.log("f1").length();
         room.start("f1");
         var submission = new InetSocketAddress(room.address("f1"), 587);

@@ -34,9 +34,13 @@ final class BlockedPort implements Accident {
             scene.type("n1", "status");
         }
         scene.type("n1", "status --wait 300");
-        String owner = vs1(scene.cluster().status()).owner();
+        ClusterStatus.VirtualServer before = vs1(scene.cluster().status());
+        String owner = before.owner();
         scene.cluster().kill(owner);
         scene.awaitMail("vs1");
+        scene.awaitStatus("vs1 has failed over", now -> now.virtualServer("vs1")
+                .filter(it -> it.online() && !before.epoch().equals(it.epoch()))
+                .isPresent());
         scene.room().start(owner);
     }
 

@@ -30,7 +30,7 @@ final class BootInTheFuture implements Accident {
         scene.stopMail();
         boot(scene, Duration.ofDays(300));
         for (String machine : MACHINES) {
-            Wait.until(machine + " to renew its certificates", () -> early(scene, machine) == 2);
+            scene.awaitEffect(machine + " has certificates of the future", () -> early(scene, machine) == 2);
         }
         boot(scene, Duration.ZERO);
         scene.awaitMail();

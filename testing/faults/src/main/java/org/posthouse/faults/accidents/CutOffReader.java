@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.posthouse.faults.Campaign;
+import org.posthouse.faults.soak.Symptoms;
 import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.MachineCluster;
 import org.posthouse.testkit.Processes;
@@ -48,7 +49,7 @@ final class CutOffReader implements Accident {
             scene.awaitWell();
             tried = cutAfterHiccup(scene, scene.owner(SERVER));
         }
-        scene.report().expect(tried, "an owner outlived its hiccup and was cut off");
+        scene.fault(tried, "an owner outlived its hiccup and was cut off");
     }
 
     /// @return false if the hiccup alone ended the session
@@ -60,7 +61,7 @@ final class CutOffReader implements Accident {
         try (ImapClient client = ImapClient.login(door, USER, MachineCluster.PASSWORD, ANSWER_MAX)) {
             AtomicLong lastAsked = new AtomicLong(System.nanoTime());
             Thread reader = Thread.ofVirtual().start(() -> read(client, lastAsked));
-            hiccup(cluster, others);
+            scene.fault(hiccup(cluster, others), "the other nodes stood still");
             long over = System.nanoTime();
             Wait.until(
                     "reads go on or end", () -> lastAsked.get() - over > ANSWER_MAX.toNanos() / 5 || !reader.isAlive());
@@ -82,12 +83,14 @@ final class CutOffReader implements Accident {
         }
     }
 
-    private static void hiccup(MachineCluster cluster, List<String> nodes) throws IOException {
+    /// @return whether the nodes stood still
+    private static boolean hiccup(MachineCluster cluster, List<String> nodes) throws IOException {
         try {
             for (String node : nodes) {
                 Processes.signal(cluster.pid(node), "STOP");
             }
             Campaign.letPass(HICCUP);
+            return Symptoms.soon(() -> nodes.stream().map(cluster::pid).allMatch(Symptoms::frozen));
         } finally {
             for (String node : nodes) {
                 Processes.signal(cluster.pid(node), "CONT");

@@ -48,6 +48,9 @@ final class DeletedEvent implements Accident {
             }
             dav.send("DELETE", calendar + "gone.ics", "").require(204);
             dav.send("DELETE", book + "gone.vcf", "").require(204);
+            for (String path : List.of(calendar + "gone.ics", book + "gone.vcf")) {
+                scene.fault(dav.send("GET", path, "").status() == 404, path + " is gone");
+            }
         }
         String message = scene.send(USER);
         Path export = scene.cluster().folder().resolve("deleted-event");

@@ -4,6 +4,7 @@ import static org.posthouse.faults.accidents.NewAddresses.NODES;
 
 import java.io.IOException;
 import java.util.List;
+import org.posthouse.faults.Campaign;
 import org.posthouse.testkit.MachineRoom;
 import org.posthouse.testkit.Wait;
 
@@ -49,6 +50,7 @@ final class FollowedNames implements Accident {
             room.renumber("n" + k, scene.cluster().spareAddress(k));
         }
         publish(room);
+        scene.fault(scene.cluster().ended("n1", Campaign.SAFE_LIMIT), "n1 has lost its address, and ended itself");
         for (String node : NODES) {
             NewAddresses.restart(scene, node);
         }

@@ -1,6 +1,7 @@
 package org.posthouse.faults.accidents;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.posthouse.faults.Campaign;
 import org.posthouse.testkit.MachineCommand;
@@ -25,6 +26,8 @@ final class LostDisk implements Accident {
     public void happen(Scene scene) throws IOException {
         Path authority = scene.cluster().copyAuthority();
         scene.room().discard(LOST);
+        scene.expectOff(LOST);
+        scene.fault(Files.notExists(scene.room().folder(LOST)), "the disk of " + LOST + " is gone");
         scene.type(OTHER, "cluster operator --from-ca " + authority);
         scene.cluster().operateOn(OTHER, authority);
         MachineCommand services = join(scene);

@@ -28,6 +28,7 @@ final class LostMajority implements Accident {
         UidWitness client = UidWitness.see(scene, "user1@example.org");
         scene.cluster().kill("n2");
         scene.cluster().kill("n3");
+        scene.expectOff("n1", "n2", "n3");
         scene.excuse(stopped, System.nanoTime(), _ -> true);
 
         scene.type("n1", "cluster recover --yes --reason fire");

@@ -73,13 +73,10 @@ final class LostReplicas implements Accident {
         }
         scene.excuse(stopped, System.nanoTime(), itsUsers);
         scene.room().start(survivor);
-        var _ = scene.cluster()
-                .await(
-                        SERVER + " has one replica",
-                        LIMIT,
-                        now -> now.node(survivor).up()
-                                && lost.stream()
-                                        .noneMatch(node -> now.node(node).up()));
+        scene.awaitStatus(
+                SERVER + " has one replica",
+                now -> now.node(survivor).up()
+                        && lost.stream().noneMatch(node -> now.node(node).up()));
         scene.awaitMail("vs1");
         String other =
                 scene.cluster().status().virtualServer("vs1").orElseThrow().epoch();
@@ -124,15 +121,10 @@ final class LostReplicas implements Accident {
             RunningCluster.delete(scene.room().folder(node).resolve("node/store/" + SERVER));
             scene.room().start(node);
         }
-        var _ = scene.cluster()
-                .await(
-                        SERVER + " has no replica",
-                        LIMIT,
-                        now -> holders.stream().allMatch(node -> now.node(node).up())
-                                && now.virtualServer(SERVER)
-                                        .orElseThrow()
-                                        .reason()
-                                        .contains("only 0 of"));
+        scene.awaitStatus(
+                SERVER + " has no replica",
+                now -> holders.stream().allMatch(node -> now.node(node).up())
+                        && now.virtualServer(SERVER).orElseThrow().reason().contains("only 0 of"));
         scene.report()
                 .expect(
                         scene.type("n1", "group recover " + SERVER + " --yes").contains("from the backup"),

@@ -50,7 +50,11 @@ final class MovedRecipient implements Accident {
                     .toList();
             try {
                 for (int move = 0; move < MOVES; move++) {
-                    scene.type("n1", "user move " + MOVED + " --to " + (move % 2 == 0 ? "vs2" : "vs1"));
+                    String to = move % 2 == 0 ? "vs2" : "vs1";
+                    scene.type("n1", "user move " + MOVED + " --to " + to);
+                    scene.awaitEffect(
+                            MOVED + " is on " + to,
+                            () -> to.equals(scene.cluster().users().get(MOVED)));
                 }
             } finally {
                 done.countDown();
@@ -59,7 +63,7 @@ final class MovedRecipient implements Accident {
             for (Future<Integer> sender : senders) {
                 sent += sender.get();
             }
-            scene.report().say("%d messages for both users during %d moves", sent, MOVES);
+            scene.fault(sent > 0, sent + " messages for both users during " + MOVES + " moves");
         } catch (ExecutionException | InterruptedException e) {
             throw new IOException("a sender failed", e);
         }

@@ -7,7 +7,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.MachineRoom;
-import org.posthouse.testkit.Wait;
 
 /// An owner gets a new address while it runs. Then all machines do while they are off, and two of them swap theirs.
 final class NewAddresses implements Accident {
@@ -35,7 +34,7 @@ final class NewAddresses implements Accident {
                 .expect(refused.status() != 0 && refused.text().contains("a copy"), "a clone cannot take n2's place");
 
         room.renumber("n2", scene.cluster().spareAddress(2));
-        awaitAdvice(room, "n2");
+        awaitAdvice(scene, "n2");
         scene.awaitMail();
         scene.type("n2", "node address n2=" + room.address("n2"));
         restart(scene, "n2");
@@ -51,7 +50,7 @@ final class NewAddresses implements Accident {
         for (String node : NODES) {
             room.start(node);
         }
-        awaitAdvice(room, "n1");
+        awaitAdvice(scene, "n1");
         for (String machine : List.of("n1", "n2", "n3", "f1")) {
             scene.type(machine, command(room::address));
         }
@@ -68,8 +67,10 @@ final class NewAddresses implements Accident {
                 .collect(Collectors.joining(" ", "node address ", ""));
     }
 
-    private static void awaitAdvice(MachineRoom room, String node) {
-        Wait.until(node + " names the command", () -> room.log(node).contains("posthouse node address " + node));
+    private static void awaitAdvice(Scene scene, String node) {
+        scene.awaitEffect(
+                node + " misses its address, and names the command",
+                () -> scene.room().log(node).contains("posthouse node address " + node));
     }
 
     /// Does what a service manager does once the node has ended by itself.

@@ -41,7 +41,7 @@ final class NewNameServer implements Accident {
                 ScriptedServer far = new ScriptedServer(here, 25, null, (_, _) -> null)) {
             names.with("far.example MX 10 mx.far.example.", "mx.far.example A " + here);
             submit(room);
-            Wait.until(
+            scene.awaitEffect(
                     "the lookup fails",
                     () -> scene.cluster().command("queue", "list").contains("does not answer"));
             for (String node : NewAddresses.NODES) {

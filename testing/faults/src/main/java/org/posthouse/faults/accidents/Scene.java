@@ -24,6 +24,7 @@ import org.posthouse.testkit.MachineCommand;
 import org.posthouse.testkit.MachineRoom;
 import org.posthouse.testkit.MarkedMessage;
 import org.posthouse.testkit.SmtpClient;
+import org.posthouse.testkit.Wait;
 
 /// What an [Accident] works with: the machines, the mail that flows to them, and an operator's keyboard.
 final class Scene implements AutoCloseable {
@@ -40,6 +41,7 @@ final class Scene implements AutoCloseable {
     private final List<Excuse> excuses = new ArrayList<>();
     private Optional<Flow> flow = Optional.empty();
     private long longestGapNanos;
+    private boolean faultChecked;
 
     /// A cluster, and all that was ever sent to it.
     record Stage(MachineCluster cluster, MachineRoom room, Ledger ledger) {}
@@ -85,6 +87,32 @@ final class Scene implements AutoCloseable {
         return campaign.awaitHeir(cluster(), virtualServer).owner();
     }
 
+    // ---- the evidence
+
+    /// Notes whether an effect of the accident was observed. Each accident must note one, here or by a wait below.
+    void fault(boolean happened, String effect) {
+        faultChecked = true;
+        report().fault(happened, "%s", effect);
+    }
+
+    /// Notes whether none of these machines runs.
+    void expectOff(String... machines) {
+        fault(Stream.of(machines).noneMatch(room()::runs), "off: " + String.join(", ", machines));
+    }
+
+    /// Waits for an effect of the accident.
+    void awaitEffect(String effect, Wait.Condition condition) {
+        Wait.until(effect, condition);
+        fault(true, effect);
+    }
+
+    /// Waits until `status` shows an effect of the accident.
+    ClusterStatus awaitStatus(String effect, Predicate<ClusterStatus> shown) throws IOException {
+        ClusterStatus status = cluster().await(effect, LIMIT, shown);
+        fault(true, effect);
+        return status;
+    }
+
     // ---- the operator
 
     /// Types a command that the manual shows, and returns what it printed. It must succeed.
@@ -115,11 +143,11 @@ final class Scene implements AutoCloseable {
         return room().begin(machine, words);
     }
 
-    /// Waits until `status` names a trouble that matches a regular expression somewhere.
+    /// Waits until `status` names a trouble that matches a regular expression somewhere. That is evidence too.
     ClusterStatus awaitTrouble(String regex) throws IOException {
         Predicate<String> wanted = Pattern.compile(regex).asPredicate();
-        ClusterStatus status = cluster().await("status says '" + regex + "'", LIMIT, now -> troubles(now)
-                .anyMatch(wanted));
+        ClusterStatus status =
+                awaitStatus("status says '" + regex + "'", now -> troubles(now).anyMatch(wanted));
         report().say("status says: %s", troubles(status).toList());
         return status;
     }
@@ -203,6 +231,9 @@ final class Scene implements AutoCloseable {
 
     /// Checks what must hold after every accident.
     void check() throws IOException {
+        if (!faultChecked) {
+            report().failed("the accident never checked that it happened");
+        }
         awaitWell();
         awaitMail();
         stopMail();

@@ -1,6 +1,7 @@
 package org.posthouse.faults.accidents;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.posthouse.testkit.MachineCommand;
@@ -30,6 +31,8 @@ final class StolenAuthority implements Accident {
         scene.cluster().removeAuthority("n1");
         String node = "--node=" + scene.room().address("n1");
         var _ = scene.type("s1", "cluster operator --from-ca " + copy, "--name=stray", node);
+        scene.fault(scene.attempt("s1", "status").status() == 0, "the stray copy lets its holder give commands");
+        scene.fault(Files.notExists(scene.room().folder("n1").resolve("ca")), "n1 has lost the CA");
         scene.room().stop("n3");
         scene.awaitTrouble("n3 is down");
 

@@ -51,6 +51,7 @@ final class SwitchAfterMove implements Accident {
         for (String node : List.of("n1", "n2", "n3")) {
             cluster.kill(node);
         }
+        scene.expectOff("n1", "n2", "n3");
         scene.excuse(complete - Duration.ofSeconds(2).toNanos(), System.nanoTime(), _ -> true);
 
         scene.room().stop(FAR);
@@ -59,6 +60,7 @@ final class SwitchAfterMove implements Accident {
         scene.room().start(FAR);
         scene.awaitMail();
         awaitMoves(scene, text -> text.contains("a recovery has undone this move"));
+        scene.fault(true, "the loss of the main site has undone the move");
         var _ = scene.send(USER);
         cluster.addNode("n5", "--site", "island");
         cluster.addNode("n6", "--site", "island");

@@ -56,6 +56,11 @@ public final class RealClients extends Campaign {
     }
 
     @Override
+    public boolean hasFault() {
+        return false;
+    }
+
+    @Override
     public Duration limit() {
         return Duration.ofMinutes(60);
     }
@@ -99,15 +104,17 @@ public final class RealClients extends Campaign {
             report().say("%s", client.name());
             tried.add(client.name());
             int before = report().failures().size();
+            int misses = report().misses().size();
             long begun = System.nanoTime();
             try {
                 client.use(desk);
             } catch (IOException e) {
                 report().failed(client.name() + ": " + e.getMessage());
             }
+            String verdict = report().misses().size() == misses ? "as it should be" : "GOAL MISSED";
             table.row(
                     client.name(),
-                    report().failures().size() == before ? "as it should be" : "FAILED",
+                    report().failures().size() == before ? verdict : "FAILED",
                     String.format("%.1f", (System.nanoTime() - begun) / 1e9));
         }
         report().figure(String.join(", ", tried));

@@ -160,9 +160,11 @@ public final class ContainersCampaign extends Campaign {
     private void rollNodes(Load load) throws IOException {
         long began = System.nanoTime();
         for (String pod : NODES.reversed()) {
+            String address = cluster.address(pod);
             delete(pod);
             start(List.of(pod));
             awaitReady(List.of(pod));
+            report().fault(!cluster.address(pod).equals(address), "%s is ready at a new address", pod);
             report().expect(cluster.status().safe(), "the cluster is safe when %s is ready", pod);
         }
         awaitMail(load);
@@ -180,7 +182,7 @@ public final class ContainersCampaign extends Campaign {
         Machine other = new Machine(data(frontEnd(1)));
         var _ = cluster.command(
                 "front-end", "evict", other.frontEndFile().orElseThrow().name());
-        until("the evicted front end is not ready", () -> probe(frontEnd(1)).status() != 0);
+        awaitFault("the evicted front end is not ready", () -> probe(frontEnd(1)).status() != 0);
         awaitReady(List.of(frontEnd(1)));
     }
 
@@ -189,7 +191,7 @@ public final class ContainersCampaign extends Campaign {
         var _ = cluster.await(
                 "n1 is down", SAFE_LIMIT, status -> !status.node("n1").up());
         cluster.terminate(NODES.get(1));
-        until("n2 waits", () -> cluster.log(NODES.get(1)).contains("n2 waits: n1 is not up"));
+        awaitFault("n2 waits for the dead n1", () -> cluster.log(NODES.get(1)).contains("n2 waits: n1 is not up"));
         awaitMail(load);
         awaitReady(NODES.subList(1, 3));
         start(NODES.subList(0, 1));
@@ -205,7 +207,7 @@ public final class ContainersCampaign extends Campaign {
         String first = NODES.getFirst();
         RunningCluster.delete(cluster.folder().resolve(first));
         start(List.of(first));
-        until("the first pod waits", () -> cluster.log(first).contains("another node may hold the cluster"));
+        awaitFault("the empty pod waits", () -> cluster.log(first).contains("another node may hold the cluster"));
         report().expect(
                         probe(first).status() != 0 && !Machine.holdsOne(data(first)),
                         "alone and empty, the first pod creates no cluster");
@@ -263,6 +265,11 @@ public final class ContainersCampaign extends Campaign {
         if (load.next("vs1", System.nanoTime(), SAFE_LIMIT).isEmpty()) {
             throw new IOException("no mail is accepted: " + load.refusals());
         }
+    }
+
+    private void awaitFault(String effect, Check check) throws IOException {
+        until(effect, check);
+        report().fault(true, "%s", effect);
     }
 
     private static void until(String what, Check check) throws IOException {

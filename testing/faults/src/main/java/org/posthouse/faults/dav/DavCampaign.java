@@ -11,6 +11,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.posthouse.faults.Campaign;
+import org.posthouse.faults.Evidence;
+import org.posthouse.faults.soak.Symptoms;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.DavClient;
 import org.posthouse.testkit.Processes;
@@ -70,6 +72,7 @@ public final class DavCampaign extends Campaign {
             String collection = (n % 2 == 0 ? "/dav/calendars/" : "/dav/addressbooks/") + user + "/default/";
             editors.add(new DavEditor(new DavClient(site, user, RunningSample.PASSWORD), user, collection, n, seed()));
         }
+        editors.getFirst().invite(meetings); // One at least, however short the rounds are.
         CountDownLatch stop = new CountDownLatch(1);
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             try {
@@ -109,6 +112,11 @@ public final class DavCampaign extends Campaign {
         }
     }
 
+    private static boolean allOn(RunningSample cluster, List<String> users, String server) throws IOException {
+        Map<String, String> homes = cluster.users();
+        return users.stream().map(homes::get).allMatch(server::equals);
+    }
+
     private void disturb(RunningSample cluster, List<String> users, DavMeetings meetings) throws IOException {
         String server = "vs1";
         for (int round = 0; round < rounds; round++) {
@@ -118,12 +126,14 @@ public final class DavCampaign extends Campaign {
                         SAFE_LIMIT,
                         Stream.concat(Stream.of("user", "move", "--to", server), users.stream())
                                 .toArray(String[]::new));
-                report().say("moved %d users to %s", users.size(), server);
+                report().fault(Symptoms.soon(() -> allOn(cluster, users, "vs2")), "%d users are on vs2", users.size());
             }
-            ClusterStatus.Node owner =
-                    awaitSafe(cluster).node(awaitHeir(cluster, server).owner());
+            ClusterStatus status = awaitSafe(cluster);
+            ClusterStatus.VirtualServer before = awaitHeir(cluster, server);
+            ClusterStatus.Node owner = status.node(before.owner());
             String killed = "round " + (round + 1) + ": killed " + owner.name();
             meetings.race(users, round, () -> report().expect(Processes.kill(owner.pid()), "%s", killed));
+            Evidence.of(this, cluster).ownerReplaced(before);
             cluster.startNode(owner.name());
         }
     }

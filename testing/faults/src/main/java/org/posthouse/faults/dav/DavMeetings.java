@@ -147,7 +147,7 @@ final class DavMeetings {
             List<String> filed = filed(guest);
             List<String> mailed = mailed(guest);
             report.expect(
-                    filed.equals(expected) && mailed.equals(expected),
+                    !expected.isEmpty() && filed.equals(expected) && mailed.equals(expected),
                     "%s has %d events and %d mails for %d invitations",
                     guest,
                     filed.size(),

@@ -16,8 +16,10 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.posthouse.faults.Campaign;
+import org.posthouse.faults.Evidence;
 import org.posthouse.faults.Ledger.Outcome;
 import org.posthouse.faults.ReadBack;
+import org.posthouse.faults.soak.Symptoms;
 import org.posthouse.scan.Samples;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.MarkedMessage;
@@ -127,27 +129,42 @@ public final class ContentScanning extends Campaign {
     /// The engine is frozen first, so that it dies with the message in its socket.
     private int killDuring(SmtpClient client, ScanDaemon engine) throws IOException {
         client.open("load@example.org", users);
-        engine.signal("STOP");
+        freeze(engine);
         client.content(infected(engine.properties().get("engine")));
         letPass(Duration.ofSeconds(1));
-        engine.kill();
+        kill(engine);
         return client.reply().code();
+    }
+
+    private void kill(ScanDaemon engine) throws IOException {
+        List<Long> pids = engine.processes();
+        engine.kill();
+        boolean ended = Symptoms.soon(() -> pids.stream().noneMatch(Processes::alive));
+        report().fault(ended && !pids.isEmpty(), "%s is dead", engine.properties().get("engine"));
+    }
+
+    private void freeze(ScanDaemon engine) throws IOException {
+        engine.signal("STOP");
+        boolean frozen = Symptoms.soon(() -> engine.processes().stream().anyMatch(Symptoms::frozen));
+        report().fault(frozen, "%s stands still", engine.properties().get("engine"));
     }
 
     private void failEngines(List<ScanDaemon> engines) throws IOException {
         Traffic traffic = new Traffic("engines", messages);
         int kills = 0;
         int freezes = 0;
+        int first = random().nextInt(engines.size());
         while (!traffic.over()) {
             List<ScanDaemon> killed = new ArrayList<>();
             List<ScanDaemon> frozen = new ArrayList<>();
             for (ScanDaemon engine : engines) {
-                int lot = random().nextInt(5);
+                // The first round kills one engine and freezes another, however short the traffic is.
+                int lot = kills == 0 ? (first + engines.indexOf(engine)) % engines.size() : random().nextInt(5);
                 if (lot == 0) {
-                    engine.kill();
+                    kill(engine);
                     killed.add(engine);
                 } else if (lot == 1) {
-                    engine.signal("STOP");
+                    freeze(engine);
                     frozen.add(engine);
                 }
             }
@@ -164,7 +181,8 @@ public final class ContentScanning extends Campaign {
         }
         traffic.expect(550);
         report().figure(kills + " engines killed, " + freezes + " frozen, " + deferred + " deferrals");
-        report().say("%d engines killed, %d frozen; %d deferrals", kills, freezes, deferred.get());
+        report().fault(kills > 0 && freezes > 0, "%d engines killed and %d frozen under mail", kills, freezes);
+        report().say("%d deferrals", deferred.get());
     }
 
     private void killOwner() throws IOException {
@@ -176,8 +194,10 @@ public final class ContentScanning extends Campaign {
         long reached = Math.round(traffic.answered.get() * 2.0 / seconds);
         deferred.set(0);
         report().expect(Processes.kill(status.node(owner).pid()), "%s killed at %d messages a second", owner, reached);
+        report().fault(!traffic.over(), "mail was under way at the kill");
         report().goal(reached >= rate * 0.95, "%d messages a second", rate);
         traffic.expect(250);
+        Evidence.of(this, cluster).ownerReplaced(status.virtualServers().getFirst());
         report().say("%d deferrals since the owner died", deferred.get());
         List<String> held = new ObjectMapper()
                         .readTree(cluster.command("quarantine", "list", "--json", "--max=100000"))

@@ -202,6 +202,7 @@ public final class Interop extends Campaign {
     private void frontEndsAway() throws IOException {
         for (String name : FRONT_ENDS) {
             order("front-end", "drain", name);
+            Drains.expectShown(report(), cluster, name);
             expectPass(name + " is drained", arrived(AT_POSTFIX, send(USER, AT_POSTFIX)), true);
             order("front-end", "resume", name);
         }
@@ -213,10 +214,12 @@ public final class Interop extends Campaign {
         }
         order("cluster", "prop", "outgoing=direct");
         order("queue", "retry", "--destination", exim.domain());
-        report().say(
-                        "%s",
-                        await("word of the front ends", () -> Optional.of(deferred(exim.domain()))
-                                .filter(why -> why.contains("front ends"))));
+        String reason = await("word of the front ends", () -> Optional.of(deferred(exim.domain()))
+                .filter(why -> why.contains("front ends")));
+        report().fault(
+                        FRONT_ENDS.stream().allMatch(name -> cluster.ended(name, Duration.ZERO)),
+                        "all front ends are dead, and mail waits: %s",
+                        reason);
         cluster.startFrontEnd("f1");
         expectPass("all front ends were dead", arrived(AT_EXIM, subject), true);
     }

@@ -15,10 +15,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.faults.Campaign;
+import org.posthouse.faults.Evidence;
 import org.posthouse.scan.PackagedEngine;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.ImapClient;
@@ -145,30 +147,40 @@ public final class LearningCampaign extends Campaign {
         ClusterStatus status = awaitSafe(cluster);
         String owner = status.virtualServers().getFirst().owner();
         Duration delay = upTo(Duration.ofMillis(60));
+        CountDownLatch killed = new CountDownLatch(1);
         imap.select("Later");
         forEach(List.of(owner, user), who -> {
             if (who.equals(owner)) {
                 letPass(delay);
                 report().expect(Processes.kill(status.node(owner).pid()), "%s killed while mail is moved", owner);
+                killed.countDown();
             } else {
                 for (int i = 0; i < UNSEEN; i++) {
+                    // The last one waits, so that the kill comes between the moves on a fast machine too.
+                    if (i == UNSEEN - 1 && !stopped(killed, Duration.ofMinutes(1))) {
+                        throw new IOException("the owner was not killed");
+                    }
                     imap.command("MOVE 1 Junk");
                 }
             }
         });
+        Evidence.of(this, cluster).ownerReplaced(status.virtualServers().getFirst());
         return owner;
     }
 
     private void rebuild(String node) throws IOException {
         RunningCluster.delete(cluster.folder().resolve(node));
         for (ScanDaemon engine : engines.values()) {
+            var _ = engine.redis("set campaign 1");
             var _ = engine.redis("flushall");
+            report().fault(engine.redis("exists campaign").equals("0"), "a Redis has lost its keys");
         }
-        report().say("the folder of %s and every Redis are wiped", node);
+        report().fault(Files.notExists(cluster.folder().resolve(node)), "the folder of %s is gone", node);
         cluster.startNode(node);
         expectLearnt(lessons);
         var _ = awaitSafe(cluster);
         var _ = cluster.command("move", "vs1", node);
+        Evidence.of(this, cluster).seen(node + " owns vs1", now -> now.ownedBy(node).contains("vs1"));
     }
 
     /// By Redis' own counters, which include the node's marker message, and by `scan lessons`.

@@ -21,6 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.posthouse.faults.Campaign;
+import org.posthouse.faults.Evidence;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.ForeignSite;
 import org.posthouse.testkit.FreePorts;
@@ -153,7 +154,8 @@ public final class Leaving extends Campaign {
         try {
             for (int round = 0; round < rounds; round++) {
                 letPass(Duration.ofSeconds(1).plus(upTo(Duration.ofSeconds(1))));
-                awaitTaken((long) messages * (round + 1) / (rounds + 1));
+                // One more at least, so that each round has mail.
+                awaitTaken(Math.max(taken.size() + 1L, (long) messages * (round + 1) / (rounds + 1)));
                 once(cluster, round);
             }
             awaitTaken(messages);
@@ -187,14 +189,16 @@ public final class Leaving extends Campaign {
                 report().expect(Processes.kill(pid), "%s (pid %d) killed", server.owner(), pid);
                 letPass(Duration.ofSeconds(2));
                 cluster.startNode(server.owner());
+                Evidence.of(this, cluster).ownerReplaced(server);
             }
-            case MOVE ->
-                report().say(
-                                "%s",
-                                cluster.command("move", server.name(), server.heir())
-                                        .strip());
+            case MOVE -> {
+                String said = cluster.command("move", server.name(), server.heir());
+                report().say("%s", said.strip());
+                Evidence.of(this, cluster).ownerReplaced(server);
+            }
             case DRAIN -> { // Clients are at the first one.
                 report().say("%s", cluster.command("front-end", "drain", "f2").strip());
+                Drains.expectShown(report(), cluster, "f2");
                 var _ = cluster.command("front-end", "resume", "f2");
             }
         }
@@ -287,7 +291,7 @@ public final class Leaving extends Campaign {
                         unanswered.get(),
                         told);
         if (!ways.contains(Way.KILL)) {
-            report().goal(told == 0, "no answer is lost by what is planned");
+            report().expect(told == 0, "no answer is lost by what is planned");
         }
         report().figure(taken.size() + " messages, " + lost.size() + " lost, " + doubles.size() + " twice, " + told
                 + " answers lost");

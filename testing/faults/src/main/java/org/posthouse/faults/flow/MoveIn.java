@@ -2,6 +2,7 @@ package org.posthouse.faults.flow;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -25,6 +26,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.posthouse.bench.OldMail;
 import org.posthouse.faults.Campaign;
+import org.posthouse.faults.Evidence;
 import org.posthouse.faults.ReplicaDigests;
 import org.posthouse.link.Authority;
 import org.posthouse.testkit.ClusterStatus;
@@ -164,21 +166,32 @@ public final class MoveIn extends Campaign {
     }
 
     private void copyAndKill() throws IOException {
-        ClusterStatus.Node owner =
-                awaitSafe(cluster).node(awaitHeir(cluster, "vs1").owner());
+        ClusterStatus status = awaitSafe(cluster);
+        ClusterStatus.VirtualServer server = awaitHeir(cluster, "vs1");
+        ClusterStatus.Node owner = status.node(server.owner());
         cluster.command("import", "imap", "--all", "--no-wait");
-        long done = 0;
-        while (done < messages / 10) {
-            done = new ObjectMapper()
-                    .readTree(cluster.command("import", "status", "--json"))
-                    .path("done")
-                    .asLong();
-        }
+        JsonNode copy = awaitATenth();
         Processes.kill(owner.pid());
-        report().goal(done < messages, "%s was killed during the copy, at %d messages", owner.name(), done);
+        long done = copy.path("done").asLong();
+        long total = copy.path("total").asLong();
+        report().fault(done < total, "%s was killed during the copy, at %d of %d messages", owner.name(), done, total);
+        Evidence.of(this, cluster).ownerReplaced(server);
         cluster.startNode(owner.name());
         report().print(cluster.command(LIMIT, "import", "status", "--wait"));
         awaitSafe(cluster);
+    }
+
+    /// Asks without a pause, so that most of the copy is still to do.
+    private JsonNode awaitATenth() throws IOException {
+        ObjectMapper json = new ObjectMapper();
+        long end = System.nanoTime() + LIMIT.toNanos();
+        while (System.nanoTime() - end < 0) {
+            JsonNode copy = json.readTree(cluster.command("import", "status", "--json"));
+            if (copy.path("done").asLong() > messages / 10) {
+                return copy;
+            }
+        }
+        throw new IOException("the copy does not get on: " + cluster.command("import", "status"));
     }
 
     /// @return the longest that a user waited

@@ -10,6 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.faults.Campaign;
+import org.posthouse.faults.Evidence;
 import org.posthouse.faults.ReplicaDigests;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.Inn;
@@ -117,7 +118,8 @@ public final class NewsFeeding extends Campaign {
 
     private void round(RunningSample cluster, int round, NewsUser here, NewsUser there) throws IOException {
         ClusterStatus status = awaitSafe(cluster);
-        ClusterStatus.Node owner = status.node(awaitHeir(cluster, SERVER).owner());
+        ClusterStatus.VirtualServer server = awaitHeir(cluster, SERVER);
+        ClusterStatus.Node owner = status.node(server.owner());
         awaitFlow(here, there);
         letPass(upTo(Duration.ofMillis(500)));
         boolean freeze = onlyFreeze || round % 4 == 3;
@@ -134,6 +136,7 @@ public final class NewsFeeding extends Campaign {
                 Processes.signal(owner.pid(), "CONT");
             }
         }
+        Evidence.of(this, cluster).ownerReplaced(server);
         if (!freeze) {
             cluster.startNode(owner.name());
         }

@@ -62,6 +62,7 @@ public final class NeighboursCampaign extends Campaign {
     private final Figures alone = new Figures();
     private final Figures beside = new Figures();
     private long longestMillis;
+    private int servedBeside;
 
     @Override
     public String title() {
@@ -95,6 +96,7 @@ public final class NeighboursCampaign extends Campaign {
                         "Ordinary users",
                         Figures.table("requests").row(alone.row("alone")).row(beside.row("beside them")));
         expectUndisturbed(cluster, before);
+        report().expect(servedBeside > 0, "%d ordinary requests were served beside the costly ones", servedBeside);
         double slowdown = beside.at(99) / alone.at(99);
         report().goal(longestMillis <= REQUEST_MILLIS_GOAL, "each request ends within 10 s: %d ms", longestMillis);
         report().goal(slowdown <= SLOWDOWN_GOAL, "ordinary users' p99 at most triples: %.1f times", slowdown);
@@ -145,6 +147,7 @@ public final class NeighboursCampaign extends Campaign {
         }
         List<Double> times = ordinary.takeTimes();
         beside.addAll(times);
+        servedBeside += times.size();
         Figures others = new Figures();
         others.addAll(times);
         longestMillis = Math.max(longestMillis, crowd.longestMillis());
@@ -155,6 +158,8 @@ public final class NeighboursCampaign extends Campaign {
                 crowd.count(Outcome.TRY_LATER),
                 crowd.longestMillis(),
                 Math.round(others.at(99)));
+        int taken = Stream.of(Outcome.values()).mapToInt(crowd::count).sum();
+        report().fault(taken >= connections, "%s: %d costly requests were answered or refused", worst.name(), taken);
         report().expect(
                         crowd.failures().isEmpty(),
                         "%s: only answers and clear refusals, within %d ms %s",

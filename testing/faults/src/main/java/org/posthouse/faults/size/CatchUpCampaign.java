@@ -7,12 +7,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.posthouse.faults.Campaign;
+import org.posthouse.faults.Evidence;
 import org.posthouse.faults.Ledger;
 import org.posthouse.faults.Load;
 import org.posthouse.faults.ReadBack;
@@ -44,10 +46,13 @@ public final class CatchUpCampaign extends Campaign {
     private static final int SLOW_COPY_SECONDS = 120;
 
     private static final int WARNINGS_MAX = 100;
+    private static final int TRIES_MAX = 3;
     private static final String WARNING = "^\\S+ (WARN|ERROR) ";
     private static final String SPACE_NEEDED = AWAY + " needs \\d.* more disk space";
     private static final String DISK_FULL = AWAY + ": disk full";
     private static final String COPYING = SERVER + ": copying \\d+ bodies";
+    private static final String LOADED = SERVER + ": loaded the snapshot";
+    private static final String REPAIRED = "was repaired from the replica";
 
     @Option(
             names = "--rounds",
@@ -78,9 +83,14 @@ public final class CatchUpCampaign extends Campaign {
     private int waitSeconds;
 
     private final Map<ReplicaProbe, Integer> flips = new HashMap<>();
+
+    /// The faults of the present round that missed their aim.
+    private final List<String> missed = new ArrayList<>();
+
     private MachineCluster cluster;
     private ThreeReplicas replicas;
     private ReplicaProbe away;
+    private Evidence evidence;
     private Load load;
 
     @Override
@@ -103,10 +113,11 @@ public final class CatchUpCampaign extends Campaign {
         cluster = machines(folder -> MachineCluster.start(folder, ThreeReplicas.SIZE));
         replicas = new ThreeReplicas(this, cluster);
         away = replicas.on(AWAY);
+        evidence = Evidence.of(this, cluster);
         try (Load running = Load.start(cluster, ledger(), PACE, seed())) {
             load = running;
             for (CatchUpRound round : rounds) {
-                play(round);
+                playUntilHit(round);
             }
             running.stop();
             report().say("refusals: %s", running.refusals());
@@ -123,8 +134,27 @@ public final class CatchUpCampaign extends Campaign {
         expectDigestsAgree(cluster);
     }
 
+    /// A kill may come after the copy, and a flip goes unnoticed if compaction had just moved the segment's bodies.
+    private void playUntilHit(CatchUpRound round) throws IOException {
+        play(round);
+        for (int tries = 1; tries < TRIES_MAX && !missed.isEmpty(); tries++) {
+            report().say("the round is repeated, since these did not happen: %s", missed);
+            play(round);
+        }
+        missed.forEach(what -> report().fault(false, "%s, in %d tries", what, TRIES_MAX));
+    }
+
+    private void aimed(boolean hit, String what) {
+        if (hit) {
+            report().fault(true, "%s", what);
+        } else {
+            missed.add(what);
+        }
+    }
+
     private void play(CatchUpRound round) throws IOException {
         report().say("round %s", round.text());
+        missed.clear();
         Map<ReplicaProbe, Long> warnings = new HashMap<>();
         for (ReplicaProbe replica : replicas.all()) {
             resetDisk(replica.node());
@@ -135,12 +165,20 @@ public final class CatchUpCampaign extends Campaign {
         }
         long copies = away.logLines(COPYING);
         int incarnation = away.status().path("incarnation").asInt();
-        missMail(round);
+        ReplicaProbe owner = replicas.owner();
+        long repairs = owner.logLines(REPAIRED);
+        missMail(round, owner);
         returnAndCatchUp(round);
+        if (round.has(Part.FLIP, Part.REPAIRED)) {
+            aimed(repairedSince(owner, repairs), owner.node() + " met the flipped bit, and repaired it");
+        }
         boolean copied = away.logLines(COPYING) > copies;
         report().expect(copied != round.has(Part.LOG), "%s caught up by %s", AWAY, copied ? "a copy" : "the log");
-        if (!round.has(Part.REFILL)) {
-            report().expect(away.status().path("incarnation").asInt() == incarnation, "%s kept its replica", AWAY);
+        int now = away.status().path("incarnation").asInt();
+        if (round.has(Part.REFILL)) {
+            report().fault(now > incarnation, "%s has a new replica", AWAY);
+        } else {
+            report().expect(now == incarnation, "%s kept its replica", AWAY);
         }
         for (ReplicaProbe replica : replicas.all()) {
             long count = replica.logLines(WARNING) - warnings.get(replica);
@@ -154,14 +192,14 @@ public final class CatchUpCampaign extends Campaign {
         cluster.fillDisk(node, (int) (cluster.folder().resolve(node).toFile().getTotalSpace() >> 20) / 5);
     }
 
-    private void missMail(CatchUpRound round) throws IOException {
+    private void missMail(CatchUpRound round, ReplicaProbe owner) throws IOException {
         var _ = cluster.command("settings", "set", "catch-up-log-megabytes=" + (round.has(Part.LOG) ? "" : "0"));
         cluster.kill(AWAY);
-        ReplicaProbe owner = replicas.owner();
         long index = owner.appliedIndex();
         int had = round.has(Part.REFILL) ? 0 : replicas.sentMegabytes();
         List<Path> older = owner.segments();
         replicas.send(missedMegabytes);
+        evidence.nodeMissed(AWAY);
         if (!round.has(Part.LOG)) {
             await("the missed log is purged", () -> purged(index));
         }
@@ -188,23 +226,26 @@ public final class CatchUpCampaign extends Campaign {
         return false;
     }
 
+    /// An owner that was killed may not have come to the damage yet.
+    private boolean repairedSince(ReplicaProbe replica, long repairs) throws IOException {
+        if (replica.logLines(REPAIRED) == repairs) {
+            replicas.moveTo(replica);
+            readUntilRepaired(replica);
+        }
+        return replica.logLines(REPAIRED) > repairs;
+    }
+
     /// A read that meets the damage may fail, and starts the repair.
     private void readUntilRepaired(ReplicaProbe owner) throws IOException {
         await(owner.node() + " can read all mail", () -> !ReadBack.everything(cluster)
                 .isEmpty());
-        long repairs = owner.logLines("was repaired from the replica");
+        long repairs = owner.logLines(REPAIRED);
         report().expect(repairs <= flips.get(owner), "%s repaired nothing twice", owner.node());
-        // A flip goes unnoticed if compaction had just moved the segment's bodies.
-        report().goal(
-                        repairs >= flips.get(owner),
-                        "%s repaired %d of %d flips",
-                        owner.node(),
-                        repairs,
-                        flips.get(owner));
     }
 
     private void returnAndCatchUp(CatchUpRound round) throws IOException {
-        List<String> epochs = cluster.status().epochs();
+        ClusterStatus before = cluster.status();
+        long loaded = away.logLines(LOADED);
         Optional<String> dead = Optional.empty();
         String owner = replicas.owner().node();
         startAway(round);
@@ -212,9 +253,9 @@ public final class CatchUpCampaign extends Campaign {
             dead = waitForSpace(round);
         }
         long begun = System.nanoTime();
-        Optional<Restart> restart = round.has(Part.RESTART) ? Optional.of(restartMidCopy()) : Optional.empty();
+        Optional<Restart> restart = round.has(Part.RESTART) ? Optional.of(restartMidCopy(loaded)) : Optional.empty();
         if (round.has(Part.FAILOVER) && dead.isEmpty()) {
-            killMidCopy(owner);
+            killMidCopy(owner, loaded);
             dead = Optional.of(owner);
         }
         if (load.next(SERVER, System.nanoTime(), SAFE_LIMIT).isEmpty()) {
@@ -228,10 +269,11 @@ public final class CatchUpCampaign extends Campaign {
             expectResumed(restart.get(), begun);
         }
         if (dead.isPresent()) {
+            evidence.ownerReplaced(before, SERVER);
             cluster.startNode(dead.get());
             replicas.awaitCaughtUp(replicas.on(dead.get()));
         } else {
-            report().goal(cluster.status().epochs().equals(epochs), "the owner served throughout");
+            report().expect(cluster.status().epochs().equals(before.epochs()), "the owner served throughout");
         }
         awaitSafe(cluster);
         await("status asks for no more space", () -> troubles(SPACE_NEEDED).isEmpty());
@@ -253,6 +295,7 @@ public final class CatchUpCampaign extends Campaign {
         String expected = round.has(Part.FULL) ? DISK_FULL : SPACE_NEEDED;
         await("status says '" + expected + "'", () -> !troubles(expected).isEmpty());
         List<String> said = troubles(expected);
+        report().fault(!said.isEmpty(), "%s lacks disk space", AWAY);
         report().expect(said.size() == 1 && !said.getFirst().contains(SERVER + ", "), "status says once: %s", said);
         report().expect(load.next(SERVER, System.nanoTime(), SAFE_LIMIT).isPresent(), "mail is accepted meanwhile");
         Optional<String> dead =
@@ -286,14 +329,23 @@ public final class CatchUpCampaign extends Campaign {
 
     /// Goes by the network: a node that has just started copies at full speed until it knows the setting, and `status`
     /// could miss that.
-    private void killMidCopy(String owner) throws IOException {
+    ///
+    /// @param loaded how many copies had ended before this one
+    private void killMidCopy(String owner, long loaded) throws IOException {
         long target = cluster.link(AWAY).bytes() + missedMegabytes * 1_000_000L / 8;
-        await("the copy is under way", () -> cluster.link(AWAY).bytes() > target);
-        String finished = SERVER + ": loaded the snapshot";
+        long end = System.nanoTime() + SAFE_LIMIT.toNanos();
+        while (cluster.link(AWAY).bytes() <= target) {
+            if (System.nanoTime() - end > 0) {
+                throw new IOException("timed out waiting until the copy is under way");
+            }
+            letPass(Duration.ofMillis(5));
+        }
         cluster.kill(owner);
-        long before = away.logLines(finished);
+        boolean unfinished = away.logLines(LOADED) == loaded;
         replicas.awaitCaughtUp(away);
-        report().goal(away.logLines(finished) > before, "the owner, %s, was killed before the copy ended", owner);
+        aimed(
+                unfinished && away.logLines(LOADED) > loaded,
+                "the owner, " + owner + ", was killed before the copy ended");
     }
 
     /// Bytes of a copy.
@@ -318,9 +370,12 @@ public final class CatchUpCampaign extends Campaign {
         return seen[0];
     }
 
-    private Restart restartMidCopy() throws IOException {
+    private Restart restartMidCopy(long loaded) throws IOException {
+        long pid = cluster.pid(AWAY);
         Progress progress = awaitHalf();
         cluster.kill(AWAY);
+        evidence.processEnded(AWAY, pid);
+        aimed(away.logLines(LOADED) == loaded, AWAY + " was killed before the copy ended");
         Restart restart = new Restart(progress, cluster.link(AWAY).bytes());
         cluster.startNode(AWAY);
         report().say("killed and restarted %s", AWAY);

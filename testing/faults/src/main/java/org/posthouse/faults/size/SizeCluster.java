@@ -182,6 +182,16 @@ final class SizeCluster {
         logStart.put(node, Files.size(logFile(node)));
     }
 
+    /// Notes whether a node's process is gone, or goes at once.
+    void expectDead(String node) {
+        report.fault(machines.ended(node, Duration.ofSeconds(10)), "the process of %s ended", node);
+    }
+
+    /// Notes whether a virtual server has had a new owner since.
+    void expectFailover(ClusterStatus before) throws IOException {
+        report.fault(!awaitSafe().epochs().equals(before.epochs()), "an epoch rose from %s", before.epochs());
+    }
+
     /// Waits until a node itself reports that it has applied an entry.
     void awaitApplied(String node, long index) throws IOException {
         if (!poll(limit, () -> hasApplied(node, index))) {

@@ -39,6 +39,7 @@ final class SizeCopies {
                     pauses.addAll(probe.pausesDuring(
                             () -> missed.set(cluster.mail.deliver(cluster.smtp(), next, megabytes))));
                 }
+                cluster.expectDead(node);
                 bringBack(cluster, column, node, missed.get(), byLog);
             }
         } finally {
@@ -89,6 +90,7 @@ final class SizeCopies {
         long stored = usage.bodies() + usage.index();
         long index = cluster.applied();
         cluster.kill(node);
+        cluster.expectDead(node);
         MachineLink link = cluster.machines.link(node);
         try (var _ = link.delay(ROUND_TRIP, megabits)) {
             int megabytes = Math.clamp(stored / 1_000_000, 1, PLAIN_MEGABYTES_MAX);
@@ -113,6 +115,7 @@ final class SizeCopies {
             cluster.report.say(
                     "%s was refilled in %.1f s, after %.1f s to start and join: network %.0f MB for a store of %.0f MB",
                     node, seconds, (begun.get() - start) / 1e9, sent / 1e6, stored / 1e6);
+            cluster.report.fault(sent > stored / 10, "%s fetched its store anew", node);
             double rate = Math.min(sent, stored) / 1e6 / seconds;
             column.put(Line.REFILL_RATE, rate);
             column.put(Line.REFILL, 100 * rate / plain);

@@ -19,6 +19,7 @@ import org.posthouse.bench.VariedMail;
 import org.posthouse.faults.Figures;
 import org.posthouse.faults.size.SizeResults.Column;
 import org.posthouse.faults.size.SizeResults.Line;
+import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.Processes;
 import org.posthouse.testkit.RunningCluster;
@@ -67,7 +68,8 @@ final class SizeFailover {
         // An heir warms JMAP up once it hears that it is in use, which front ends report every 10 s at most.
         var _ = firstPage();
         cluster.awaitWarm();
-        String owner = cluster.owner();
+        ClusterStatus before = cluster.awaitSafe();
+        String owner = before.virtualServers().getFirst().owner();
         double failover;
         try (SizeProbe probe = new SizeProbe(cluster)) {
             probe.write();
@@ -76,6 +78,7 @@ final class SizeFailover {
             probe.write();
             failover = SizeCluster.millisSince(killed);
         }
+        cluster.expectDead(owner);
         cluster.kill(owner);
         double search = search();
         double page = firstPage();
@@ -84,6 +87,7 @@ final class SizeFailover {
         cluster.machines.startNode(owner);
         cluster.awaitApplied(owner, index);
         double startUp = SizeCluster.millisSince(started);
+        cluster.expectFailover(before);
         cluster.report.say(
                 "round %d, %s killed: next write %.0f ms, search %.0f ms, JMAP page %.0f ms, start-up %.0f ms",
                 round, owner, failover, search, page, startUp);

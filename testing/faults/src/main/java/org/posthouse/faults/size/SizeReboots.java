@@ -35,6 +35,7 @@ final class SizeReboots {
                 String owner =
                         before.virtualServers().get(round % VIRTUAL_SERVERS).owner();
                 cluster.kill(owner);
+                cluster.expectDead(owner);
                 Campaign.letPass(Duration.ofSeconds(downSeconds));
                 long begun = System.nanoTime();
                 Reboot reboot = Reboot.measure(
@@ -48,6 +49,7 @@ final class SizeReboots {
                         Processes.cpuMillis(cluster.machines.pid(owner)) / 1e3,
                         load.between(begun, System.nanoTime()).size() / reboot.seconds(),
                         pace.perSecond());
+                cluster.expectFailover(before);
                 megabytes.add(reboot.megabytes());
                 longest = Math.max(longest, reboot.seconds());
                 replicas += reboot.newReplicas();

@@ -128,7 +128,9 @@ final class SizeResults {
                 String verdict = line.verdict(small, large);
                 String ratio = line.goal == Goal.GROWTH ? number(large / small) : "";
                 table.row(line.title, number(small), number(large), ratio, line.goalText(), verdict);
-                if (verdict.equals("missed")) {
+                if (verdict.equals("missed") && line == Line.REBOOT_REPLICAS) {
+                    report.failed(line.title); // A count, which no load excuses.
+                } else if (verdict.equals("missed")) {
                     report.goal(false, "%s", line.title);
                 }
             }

@@ -1,5 +1,6 @@
 package org.posthouse.faults.soak;
 
+import java.io.File;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.posthouse.faults.soak.FaultSchedule.Fault;
 import org.posthouse.faults.soak.FaultSchedule.Target;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.MachineCluster;
+import org.posthouse.testkit.MachineRoom;
 import org.posthouse.testkit.Processes;
 
 /// Does the faults of a [FaultSchedule] to the machines of a [Soak] run, and mends them.
@@ -26,6 +28,7 @@ final class FaultInjector {
     private static final Duration BETWEEN_STALLS = Duration.ofMillis(200);
 
     private final MachineCluster cluster;
+    private final MachineRoom room;
     private final ClientHistory history;
     private final CampaignReport report;
     private final CountDownLatch stop;
@@ -36,6 +39,7 @@ final class FaultInjector {
     /// @param stop cuts every fault short
     FaultInjector(MachineCluster cluster, ClientHistory history, CampaignReport report, CountDownLatch stop) {
         this.cluster = cluster;
+        this.room = new MachineRoom(cluster);
         this.history = history;
         this.report = report;
         this.stop = stop;
@@ -73,6 +77,7 @@ final class FaultInjector {
             mayHalt.remove(machine);
         }
         long end = System.nanoTime() + fault.lasting().toNanos();
+        boolean stalled = false;
         switch (fault.kind()) {
             case KILL -> cluster.kill(machine);
             case FREEZE -> Processes.signal(cluster.pid(machine), "STOP");
@@ -80,8 +85,9 @@ final class FaultInjector {
             case PARTITION -> cluster.separate(machine, otherNodes(machine));
             case FULL_DISK -> cluster.fillDisk(machine, 0);
             case CLOCK_JUMP -> cluster.setClock(machine, fault.amount());
-            case SLOW_DISK -> stall(machine, fault.amount(), end);
+            case SLOW_DISK -> stalled = stall(machine, fault.amount(), end);
         }
+        report.fault(shows(fault, machine, stalled), "%s shows its %s", machine, fault.kind());
         var _ = Campaign.stopped(stop, Duration.ofNanos(end - System.nanoTime()));
         history.write(machine, Step.MENDED, fault.kind().toString());
         switch (fault.kind()) {
@@ -95,12 +101,35 @@ final class FaultInjector {
         }
     }
 
-    private void stall(String node, Duration each, long endNanos) throws IOException {
+    private boolean shows(Fault fault, String machine, boolean stalled) throws IOException {
+        long pid = cluster.pid(machine);
+        return switch (fault.kind()) {
+            case KILL -> !Processes.alive(pid);
+            case FREEZE -> Symptoms.soon(() -> Symptoms.frozen(pid));
+            case CUT -> Symptoms.unreachable(room.address(machine));
+            case PARTITION -> Symptoms.soon(() -> Symptoms.dropsPackets(pid));
+            case FULL_DISK -> Symptoms.full(disk(machine));
+            case CLOCK_JUMP ->
+                Symptoms.soon(() -> Symptoms.clockIsOff(pid, cluster.folder().resolve(machine + ".clock")));
+            case SLOW_DISK -> stalled;
+        };
+    }
+
+    private File disk(String node) {
+        return room.folder(node).toFile();
+    }
+
+    /// @return whether a write waited throughout each stall
+    private boolean stall(String node, Duration each, long endNanos) throws IOException {
+        boolean stalled = true;
         do {
             cluster.hangDisk(node);
+            Thread write = Symptoms.touch(disk(node));
             var _ = Campaign.stopped(stop, each);
+            stalled &= write.isAlive();
             cluster.repairDisk(node);
         } while (!Campaign.stopped(stop, BETWEEN_STALLS) && System.nanoTime() - endNanos < 0);
+        return stalled;
     }
 
     private static List<String> otherNodes(String node) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.posthouse.bench.Table;
 import org.posthouse.faults.CampaignReport;
 import org.posthouse.faults.MailboxModel;
@@ -214,6 +215,11 @@ final class HistoryChecker {
                 + model.present() + " messages in the end";
         report.say("%s", figure);
         report.figure(figure);
+        report.expect(
+                Stream.of(Operation.DELIVER, Operation.APPEND)
+                        .map(tallies::get)
+                        .anyMatch(tally -> tally != null && tally.of(Step.OK) > 0),
+                "the history has acknowledged mail");
         violations.tell(report);
     }
 }

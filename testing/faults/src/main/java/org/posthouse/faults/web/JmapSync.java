@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.posthouse.faults.Campaign;
+import org.posthouse.faults.Evidence;
 import org.posthouse.faults.Figures;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.ImapClient;
@@ -65,6 +66,11 @@ public final class JmapSync extends Campaign {
     @Override
     public String title() {
         return "a JMAP client follows " + messages + " messages through " + rounds + " owner losses";
+    }
+
+    @Override
+    public boolean hasFault() {
+        return rounds > 0;
     }
 
     @Override
@@ -207,8 +213,9 @@ public final class JmapSync extends Campaign {
     ///
     /// @return the longest that it waited, in ms
     private double round(RunningSample cluster, int round, JmapCopy copy, ImapClient imap) throws IOException {
-        ClusterStatus.Node owner =
-                awaitSafe(cluster).node(awaitHeir(cluster, SERVER).owner());
+        ClusterStatus status = awaitSafe(cluster);
+        ClusterStatus.VirtualServer server = awaitHeir(cluster, SERVER);
+        ClusterStatus.Node owner = status.node(server.owner());
         report().say("round %d: SIGKILL to %s", round, owner.name());
         AtomicBoolean changing = new AtomicBoolean(true);
         AtomicLong longestNanos = new AtomicLong();
@@ -233,6 +240,7 @@ public final class JmapSync extends Campaign {
             }
             JmapCopy.await(following);
         }
+        Evidence.of(this, cluster).ownerReplaced(server);
         cluster.startNode(owner.name());
         return longestNanos.get() / 1e6;
     }
@@ -299,7 +307,7 @@ public final class JmapSync extends Campaign {
                 .toList();
         report().figure(stored.size() + " messages, " + differing.size() + " differences");
         report().expect(
-                        differing.isEmpty(),
+                        differing.isEmpty() && !stored.isEmpty(),
                         "the copy has the %d messages that IMAP shows, with their mailboxes and flags %s",
                         stored.size(),
                         differing.isEmpty() ? "" : differing.subList(0, Math.min(5, differing.size())));

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.posthouse.bench.Table;
 import org.posthouse.faults.Campaign;
+import org.posthouse.faults.Evidence;
 import org.posthouse.faults.SampleMailbox;
 import org.posthouse.faults.web.Chromium.Look;
 import org.posthouse.http.Totp;
@@ -77,11 +78,20 @@ public final class WebmailCampaign extends Campaign {
 
     private RunningSample cluster;
     private WebmailTab tab;
-    private String killed;
+
+    /// As it was before its owner was killed; null while all nodes run.
+    private ClusterStatus.VirtualServer killed;
+
+    private int kills;
 
     @Override
     public String title() {
         return "the webmail in a browser";
+    }
+
+    @Override
+    public boolean hasFault() {
+        return !quick;
     }
 
     @Override
@@ -213,11 +223,11 @@ public final class WebmailCampaign extends Campaign {
 
     private void write(WebmailErrands errands) throws IOException {
         WebmailWriting writing = new WebmailWriting(tab, errands);
-        tab.attempt("failover", () -> errands.writeThrough(this::killOwner, this::killOwner));
+        attemptWithKills("failover", 2, () -> errands.writeThrough(this::killOwner, this::killOwner));
         revive();
-        tab.attempt("undo-send", () -> writing.undoAndSend(this::killOwner));
+        attemptWithKills("undo-send", 1, () -> writing.undoAndSend(this::killOwner));
         revive();
-        tab.attempt("send-later", () -> writing.sendLater(this::killOwner));
+        attemptWithKills("send-later", 1, () -> writing.sendLater(this::killOwner));
         revive();
     }
 
@@ -225,7 +235,7 @@ public final class WebmailCampaign extends Campaign {
         WebmailClearing clearing = new WebmailClearing(tab, errands, CLEARING_USER);
         clearing.fill();
         changeUser(CLEARING_USER);
-        tab.attempt("clearing", () -> clearing.clear(this::killOwner));
+        attemptWithKills("clearing", 1, () -> clearing.clear(this::killOwner));
         revive();
         changeUser(USER);
     }
@@ -237,21 +247,21 @@ public final class WebmailCampaign extends Campaign {
     }
 
     private void longLists(WebmailSorting sorting) throws IOException {
-        tab.attempt("select-all", () -> sorting.archiveAllMatches(this::killOwner));
+        attemptWithKills("select-all", 1, () -> sorting.archiveAllMatches(this::killOwner));
         revive();
         tab.attempt("ticking", sorting::timeTicking);
     }
 
     private void read(WebmailReading reading) throws IOException {
         tab.browser().open("/mail/");
-        tab.attempt("invitation", () -> reading.acceptInvitation(this::killOwner));
+        attemptWithKills("invitation", 1, () -> reading.acceptInvitation(this::killOwner));
         tab.attempt("wrapped", reading::openWrapped);
         tab.attempt("print", reading::printAndPreview);
         revive();
     }
 
     private void calendar(WebmailCalendar calendar) throws IOException {
-        tab.attempt("meeting", () -> calendar.planMeeting(this::killOwner));
+        attemptWithKills("meeting", 1, () -> calendar.planMeeting(this::killOwner));
         revive();
         tab.attempt("calendar-views", calendar::views);
         tab.attempt("calendar-sharing", calendar::share);
@@ -262,7 +272,8 @@ public final class WebmailCampaign extends Campaign {
     private void share(WebmailSharing sharing) throws IOException {
         sharing.setUp();
         tab.attempt("team", sharing::answerAsTeam);
-        tab.attempt("team-move", () -> sharing.moveOutAndBack(quick ? () -> {} : () -> killOwner("vs2")));
+        WebmailTab.Step fault = quick ? () -> {} : () -> killOwner("vs2");
+        attemptWithKills("team-move", quick ? 0 : 1, () -> sharing.moveOutAndBack(fault));
         revive();
         tab.attempt("share", sharing::shareAndTakeBack);
         if (!quick) {
@@ -300,12 +311,12 @@ public final class WebmailCampaign extends Campaign {
 
     private void rules(WebmailRules rules) throws IOException {
         tab.browser().open("/mail/");
-        tab.attempt("rule", () -> rules.fromMessage(this::killOwner));
+        attemptWithKills("rule", 1, () -> rules.fromMessage(this::killOwner));
         tab.attempt("rules", () -> rules.edit(PASSWORD));
         tab.attempt("senders", rules::senders);
         tab.attempt("other-script", rules::otherScript);
         revive();
-        tab.attempt("large-folder", () -> rules.largeFolder(messages, this::killOwner));
+        attemptWithKills("large-folder", 1, () -> rules.largeFolder(messages, this::killOwner));
         revive();
     }
 
@@ -319,6 +330,15 @@ public final class WebmailCampaign extends Campaign {
         }
     }
 
+    /// The step must come to its kills. [#revive] looks for the effect of each.
+    private void attemptWithKills(String name, int wanted, WebmailTab.Step step) throws IOException {
+        int before = kills;
+        tab.attempt(name, step);
+        if (kills - before < wanted) {
+            report().fault(false, "%s: only %d of %d owners were killed", name, kills - before, wanted);
+        }
+    }
+
     private void killOwner() throws IOException {
         killOwner("vs1");
     }
@@ -326,14 +346,16 @@ public final class WebmailCampaign extends Campaign {
     private void killOwner(String server) throws IOException {
         revive();
         ClusterStatus status = cluster.status();
-        killed = status.virtualServer(server).orElseThrow().owner();
-        Processes.kill(status.node(killed).pid());
-        report().say("killed the owner, %s", killed);
+        killed = status.virtualServer(server).orElseThrow();
+        Processes.kill(status.node(killed.owner()).pid());
+        kills++;
+        report().say("killed the owner, %s", killed.owner());
     }
 
     private void revive() throws IOException {
         if (killed != null) {
-            cluster.startNode(killed);
+            Evidence.of(this, cluster).ownerReplaced(killed);
+            cluster.startNode(killed.owner());
             killed = null;
         }
         awaitSafe(cluster);
