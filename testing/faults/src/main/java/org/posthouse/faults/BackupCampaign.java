@@ -152,7 +152,7 @@ final class BackupCampaign extends Campaign {
                         backup.resolve("packs").toFile().listFiles())
                 .anyMatch(run -> Files.exists(run.toPath().resolve("resume/checkpoint-1.json.gz.age"))));
         Processes.kill(victim.pid());
-        Evidence.of(this, cluster).processEnded(victim.name(), victim.pid());
+        FaultEvidence.of(this, cluster).processEnded(victim.name(), victim.pid());
         Wait.until("the command ends", writing::isDone);
         cluster.await(
                 victim.name() + " is down",

@@ -88,6 +88,11 @@ public abstract class Campaign implements Callable<Integer> {
         return RunningSample.Layout.standard();
     }
 
+    /// Whether it is about a fault, and so must call [CampaignReport#fault]. A few only use a healthy cluster.
+    public boolean hasFault() {
+        return true;
+    }
+
     /// Why nothing can be tried here; empty if it can.
     public Optional<String> missing() {
         return RunningSample.missing();
@@ -122,15 +127,11 @@ public abstract class Campaign implements Callable<Integer> {
         if (report == null) {
             return "it was not begun";
         }
-        return report.failures().isEmpty()
-                ? report.figures()
-                : String.join(
-                        " | ",
-                        report.failures()
-                                .getFirst()
-                                .lines()
-                                .limit(FAILURE_LINES)
-                                .toList());
+        if (report.failures().isEmpty()) {
+            return report.figures();
+        }
+        return String.join(
+                " | ", report.failures().getFirst().lines().limit(FAILURE_LINES).toList());
     }
 
     public final Random random() {
@@ -172,6 +173,9 @@ public abstract class Campaign implements Callable<Integer> {
         Future<?> expiry = watch.schedule(() -> expired(limit), limit.toSeconds(), TimeUnit.SECONDS);
         try {
             run();
+            if (hasFault()) {
+                report.requireFault();
+            }
         } catch (IOException e) {
             report.failed("could not go on: " + e.getMessage());
         } finally {
@@ -340,6 +344,9 @@ public abstract class Campaign implements Callable<Integer> {
                                 verdict.unwanted().count(),
                                 verdict.damaged().count(),
                                 verdict.strangers().count()));
+        if (verdict.sent(Ledger.Outcome.ACKNOWLEDGED) == 0) {
+            report.failed("no message was acknowledged, so none could be lost");
+        }
         report.expect(
                 verdict.kept(),
                 "no acknowledged message lost, doubled, unwanted, damaged or strange: %s",

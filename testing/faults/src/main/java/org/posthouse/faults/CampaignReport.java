@@ -4,16 +4,21 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.posthouse.bench.Table;
 
-/// What a campaign says while it runs, and its verdict: an *expectation* that fails fails the campaign; a *goal*
-/// that is missed is printed, because figures on a busy machine are no fault.
+/// What a campaign says while it runs, and its verdict. A failed *expectation* fails the campaign, and so does a
+/// *fault* that did not happen. A *goal* is a time, a size or a ratio. It depends on the machine's load, so a miss is
+/// named in the verdict, and is a failure only if the run is strict.
 public final class CampaignReport {
     private final PrintWriter out;
     private final boolean strict;
     private final List<String> failures = new ArrayList<>();
+    private final List<String> misses = new ArrayList<>();
     private final List<String> figures = new ArrayList<>();
     private final long startNanos = System.nanoTime();
+    private boolean faultChecked;
 
     /// @param strict whether a missed goal fails the campaign too
     public CampaignReport(PrintWriter out, boolean strict) {
@@ -56,12 +61,31 @@ public final class CampaignReport {
         }
     }
 
+    /// Notes whether the fault that the campaign is about happened. The evidence must be an effect that was observed,
+    /// such as a new epoch or a message sent again, and not that the campaign has asked for the fault.
+    public synchronized void fault(boolean happened, String format, Object... arguments) {
+        String what = line(format, arguments);
+        faultChecked = true;
+        if (happened) {
+            say("%s", "happened: " + what);
+        } else {
+            failed("did not happen: " + what);
+        }
+    }
+
+    /// Fails a campaign that has come to its end without any evidence of its fault.
+    synchronized void requireFault() {
+        if (!faultChecked && failures.isEmpty()) {
+            failed("the campaign never checked that its fault happened");
+        }
+    }
+
     /// Notes whether a figure is as good as it should be.
     public synchronized void goal(boolean met, String format, Object... arguments) {
         String what = line(format, arguments);
         say("%s", (met ? "goal met: " : "GOAL MISSED: ") + what);
-        if (!met && strict) {
-            failures.add(what);
+        if (!met) {
+            (strict ? failures : misses).add(what);
         }
     }
 
@@ -70,9 +94,10 @@ public final class CampaignReport {
         figures.add(what);
     }
 
-    /// The campaign in one line.
+    /// The campaign in one line: the goals that it missed, and its figures.
     synchronized String figures() {
-        return String.join("; ", figures);
+        return Stream.concat(misses.stream().map(miss -> "GOAL MISSED: " + miss), figures.stream())
+                .collect(Collectors.joining("; "));
     }
 
     /// Notes that the campaign could not go on.
@@ -84,11 +109,23 @@ public final class CampaignReport {
     ///
     /// @param replay what is said behind the number of failures
     public synchronized int conclude(String replay) {
-        print(
-                failures.isEmpty()
-                        ? "\nEverything held.\n"
-                        : "\n" + failures.size() + " failed" + replay + ":\n  " + String.join("\n  ", failures) + "\n");
+        if (failures.isEmpty() && misses.isEmpty()) {
+            print("\nEverything held.\n");
+        }
+        list(failures, "failed" + replay);
+        list(misses, (misses.size() == 1 ? "goal" : "goals") + " missed" + replay);
         return failures.isEmpty() ? 0 : 1;
+    }
+
+    private void list(List<String> lines, String heading) {
+        if (!lines.isEmpty()) {
+            print("\n" + lines.size() + " " + heading + ":\n  " + String.join("\n  ", lines) + "\n");
+        }
+    }
+
+    /// The goals that were missed. In a strict run they are among the failures instead.
+    public synchronized List<String> misses() {
+        return List.copyOf(misses);
     }
 
     /// What failed.

@@ -40,7 +40,7 @@ final class ColdStart extends Campaign {
     @Override
     public void run() throws IOException {
         RunningSample cluster = start(layout());
-        Ledger ledger = new Ledger();
+        Ledger ledger = ledger();
         ClusterStatus before = awaitSafe(cluster);
         try (Load running = Load.start(cluster, ledger, load.pace(), seed())) {
             letPass(Duration.ofSeconds(seconds).plus(upTo(Duration.ofSeconds(1))));
@@ -48,7 +48,7 @@ final class ColdStart extends Campaign {
             long killed = killAll(before);
             List<String> names =
                     before.nodes().stream().map(ClusterStatus.Node::name).toList();
-            Evidence.of(this, cluster).processesEnded(before, names);
+            FaultEvidence.of(this, cluster).processesEnded(before, names);
             forEach(names, cluster::startNode);
             for (ClusterStatus.VirtualServer server : before.virtualServers()) {
                 var next = running.next(server.name(), killed, SAFE_LIMIT);

@@ -203,17 +203,17 @@ final class Failover extends Campaign {
             ClusterStatus.VirtualServer now =
                     cluster.status().virtualServer(server).orElseThrow();
             report().expect(now.epoch().equals(there.epoch()), "%s stays on %s", server, now.owner());
-            Evidence.of(this, cluster).seen(node + " does not reach its heir", it -> it.virtualServer(server)
+            FaultEvidence.of(this, cluster).seen(node + " does not reach its heir", it -> it.virtualServer(server)
                     .filter(cut -> !cut.survivesOwnerLoss() || !cut.heir().equals(there.heir()))
                     .isPresent());
         }
         bringBack(cluster, node, way, cutOff);
         ClusterStatus after = awaitSafe(cluster);
         if (way != Way.HEIR) {
-            Evidence.of(this, cluster).ownerReplaced(there);
+            FaultEvidence.of(this, cluster).ownerReplaced(there);
         }
         if (way == Way.WIPE) {
-            Evidence.of(this, cluster).replicaLost(there, node);
+            FaultEvidence.of(this, cluster).replicaLost(there, node);
         }
         return after;
     }

@@ -80,7 +80,7 @@ final class Grow extends Campaign {
                     () -> {
                         long pid = status.node(lost).pid();
                         report().expect(Processes.kill(pid), "%s (pid %d) killed", lost, pid);
-                        Evidence.of(this, cluster).processEnded(lost, pid);
+                        FaultEvidence.of(this, cluster).processEnded(lost, pid);
                         return cluster.evictNode(lost);
                     },
                     now -> now.nodes().size() == 3 && votes(now, 3) && now.safe());

@@ -127,7 +127,7 @@ final class Insisting extends Campaign {
     private void once(RunningSample cluster, int round, Victim victim) throws IOException {
         ClusterStatus before = awaitSafe(cluster);
         letPass(Duration.ofSeconds(1).plus(upTo(Duration.ofSeconds(1))));
-        Evidence evidence = Evidence.of(this, cluster);
+        FaultEvidence evidence = FaultEvidence.of(this, cluster);
         String name;
         if (victim == Victim.FRONT_END) {
             ClusterStatus.FrontEnd each = before.frontEnds()

@@ -124,7 +124,7 @@ final class KillRounds extends Campaign {
             waits.add(String.format(Locale.ROOT, "%.0f", millis));
         }
         letPass(STAY_DOWN);
-        Evidence evidence = Evidence.of(this, cluster);
+        FaultEvidence evidence = FaultEvidence.of(this, cluster);
         evidence.nodeMissed(node);
         for (String server : owned) {
             evidence.ownerReplaced(before, server);

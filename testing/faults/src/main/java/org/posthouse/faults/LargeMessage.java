@@ -78,7 +78,8 @@ final class LargeMessage extends Campaign {
         }
         List<Ledger.Found> found = ReadBack.everything(cluster);
         var _ = expectKept(found, ledger);
-        long large = found.stream().filter(each -> each.id().contains("-large-")).count();
+        long large =
+                found.stream().filter(each -> each.id().contains("-large-")).count();
         report().fault(large == 2L * repeats, "%d large messages are there", large);
     }
 

@@ -71,7 +71,7 @@ final class Logins extends Campaign {
         ClusterStatus old = awaitSafe(cluster);
         var _ = cluster.upgrade(Duration.ZERO);
         List<String> nodes = old.nodes().stream().map(ClusterStatus.Node::name).toList();
-        Evidence.of(this, cluster).processesEnded(old, nodes);
+        FaultEvidence.of(this, cluster).processesEnded(old, nodes);
         var _ = awaitSafe(cluster);
         Wave restarted = wave(cluster, users);
         report().expect(
@@ -110,7 +110,7 @@ final class Logins extends Campaign {
         ClusterStatus status = awaitSafe(cluster);
         String owner = status.virtualServers().getFirst().owner();
         report().expect(Processes.kill(status.node(owner).pid()), "%s killed", owner);
-        Evidence.of(this, cluster).ownerReplaced(status.virtualServers().getFirst());
+        FaultEvidence.of(this, cluster).ownerReplaced(status.virtualServers().getFirst());
         var _ = cluster.await(
                 "a new owner",
                 SAFE_LIMIT,

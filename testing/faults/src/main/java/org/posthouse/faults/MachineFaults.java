@@ -39,7 +39,7 @@ final class MachineFaults {
 
     private final MachineCluster cluster;
     private final CampaignReport report;
-    private final Evidence evidence;
+    private final FaultEvidence evidence;
     private final Duration lasting;
     private final Duration validity;
     private final Path authorityCopy;
@@ -48,7 +48,7 @@ final class MachineFaults {
     MachineFaults(Campaign campaign, MachineCluster cluster, Duration lasting, Duration validity) throws IOException {
         this.cluster = cluster;
         this.report = campaign.report();
-        this.evidence = Evidence.of(campaign, cluster);
+        this.evidence = FaultEvidence.of(campaign, cluster);
         this.lasting = lasting;
         this.validity = validity;
         this.authorityCopy = cluster.copyAuthority();

@@ -49,7 +49,7 @@ final class Majority extends Campaign {
     @Override
     public void run() throws IOException {
         RunningSample cluster = start(layout());
-        Ledger ledger = new Ledger();
+        Ledger ledger = ledger();
         ClusterStatus before = awaitSafe(cluster);
         Map<String, String> users = cluster.users();
         List<String> victims = victims(before, random())
@@ -66,7 +66,7 @@ final class Majority extends Campaign {
             running.awaitFlow();
             long hit = System.nanoTime();
             victims.forEach(node -> Processes.kill(before.node(node).pid()));
-            Evidence.of(this, cluster).processesEnded(before, victims);
+            FaultEvidence.of(this, cluster).processesEnded(before, victims);
             for (String server : others) {
                 expectGoesOn(cluster, ledger, server, user(users, server), hit);
             }

@@ -244,7 +244,7 @@ final class Moves extends Campaign {
                         .orElse(phase + " was missed"),
                 to);
         if (seen.isPresent()) {
-            Evidence.of(this, cluster).ownerReplaced(server);
+            FaultEvidence.of(this, cluster).ownerReplaced(server);
             lull().begin();
             cluster.startNode(victim.name());
         }

@@ -163,7 +163,7 @@ final class Pacemaker extends Campaign {
                     + " on " + owner + " in round " + round + ": " + cluster.overview());
             return;
         }
-        Evidence.of(this, cluster).processEnded("vs1 on " + owner, served.getFirst());
+        FaultEvidence.of(this, cluster).processEnded("vs1 on " + owner, served.getFirst());
         double millis = running.longestGapNanos(hit) / 1e6;
         gaps.computeIfAbsent(way, _ -> new Figures()).add(millis);
         String now = cluster.awaitOwner(way == Way.NODE ? owner : "", NEXT_WRITE_LIMIT);

@@ -95,7 +95,7 @@ final class Pop3Downloads extends Campaign {
             try (Pop3Client client = Pop3Client.connect(cluster.pop3(1), REPLY_LIMIT)) {
                 report().say("round %d: SIG%s to %s %s", round + 1, signal, owner.name(), Moment.of(round));
                 session(client, round, owner.pid(), signal);
-                Evidence.of(this, cluster).ownerReplaced(before);
+                FaultEvidence.of(this, cluster).ownerReplaced(before);
             } finally {
                 if (signal.equals("STOP")) {
                     Processes.signal(owner.pid(), "CONT");

@@ -78,7 +78,7 @@ final class PowerLoss extends Campaign {
         long acknowledged = ledger.count(Ledger.Outcome.ACKNOWLEDGED);
         List<String> names =
                 before.nodes().stream().map(ClusterStatus.Node::name).toList();
-        Evidence.of(this, cluster).processesEnded(before, names);
+        FaultEvidence.of(this, cluster).processesEnded(before, names);
         lull().begin();
         forEach(names, cluster::startNode);
         for (ClusterStatus.VirtualServer server : before.virtualServers()) {

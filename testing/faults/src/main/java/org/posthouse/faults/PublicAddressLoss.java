@@ -127,7 +127,7 @@ final class PublicAddressLoss extends Campaign {
             case COORDINATOR -> cluster.kill(coordinator);
         }
         if (way == Way.COORDINATOR) {
-            Evidence.of(this, cluster).processEnded(coordinator, cluster.pid(coordinator));
+            FaultEvidence.of(this, cluster).processEnded(coordinator, cluster.pid(coordinator));
         } else {
             String next = asking.next(hit, holder, ANSWER_LIMIT);
             report().fault(!next.equals(holder), "%s answers in place of %s", next, holder);

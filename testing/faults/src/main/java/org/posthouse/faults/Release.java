@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         description = "Runs every campaign in its long form, one after the other, and prints a table of what came of"
                 + " them. It takes a day. Each one's story goes to a file of its own. Exit codes: 0 everything held,"
-                + " 1 something did not, 2 nothing could be tried.")
+                + " 1 something failed or a goal was missed, 2 nothing could be tried.")
 final class Release implements Callable<Integer> {
     /// As they are typed behind `./posthouse faults`.
     static final List<String> LONG_FORMS = List.of(
@@ -40,7 +40,7 @@ final class Release implements Callable<Integer> {
             "news --rounds 10",
             "jmap",
             "move-in",
-            "moves --rate 20 --strict",
+            "moves --rate 20",
             "console --users 20000",
             "webmail",
             "insisting --rounds 10",
@@ -60,8 +60,8 @@ final class Release implements Callable<Integer> {
             "losses --stack 2",
             "shared",
             "witness",
-            "stretched --strict",
-            "stretched --nodes-per-site 1 --seconds 60 --strict",
+            "stretched",
+            "stretched --nodes-per-site 1 --seconds 60",
             "services",
             "majority",
             "power-loss --rounds 100",
@@ -71,7 +71,7 @@ final class Release implements Callable<Integer> {
             "full-disk",
             "sick-disks",
             "catch-up",
-            "machines --minutes 60 --strict",
+            "machines --minutes 60",
             "accidents",
             "containers",
             "logins",
@@ -135,9 +135,9 @@ final class Release implements Callable<Integer> {
                 Told told = run(form, seed, story);
                 codes.add(told.code);
                 String minutes = String.format(Locale.ROOT, "%.1f", (System.nanoTime() - begun) / 60e9);
-                out.printf("  %s: %s after %s min%n", form, verdict(told.code), minutes);
+                out.printf("  %s: %s after %s min%n", form, told.verdict, minutes);
                 out.flush();
-                table.row(form, verdict(told.code), minutes, told.figures);
+                table.row(form, told.verdict, minutes, told.figures);
             }
         }
         out.println();
@@ -156,7 +156,17 @@ final class Release implements Callable<Integer> {
                 || only.stream().anyMatch(campaign.getCommandSpec().names()::contains);
     }
 
-    private record Told(int code, String figures) {}
+    /// What came of a campaign.
+    record Told(int code, String verdict, String figures) {
+        /// A missed goal fails the release: the goals include the promised times, such as that of a failover.
+        static Told of(int code, List<String> misses, String figures) {
+            return switch (code) {
+                case 0 -> misses.isEmpty() ? new Told(0, "held", figures) : new Told(1, "MISSED", figures);
+                case NOTHING_TRIED -> new Told(code, "not tried", figures);
+                default -> new Told(code, "FAILED", figures);
+            };
+        }
+    }
 
     private Told run(String form, long seed, Path story) throws IOException {
         List<String> arguments = new ArrayList<>(List.of(form.split(" ")));
@@ -165,15 +175,7 @@ final class Release implements Callable<Integer> {
         Campaign campaign = line.getSubcommands().get(arguments.getFirst()).getCommand();
         try (PrintWriter told = new PrintWriter(Files.newBufferedWriter(story))) {
             int code = line.setOut(told).setErr(told).execute(arguments.toArray(String[]::new));
-            return new Told(code, campaign.inShort());
+            return Told.of(code, code == 0 ? campaign.report().misses() : List.of(), campaign.inShort());
         }
-    }
-
-    private static String verdict(int code) {
-        return switch (code) {
-            case 0 -> "held";
-            case NOTHING_TRIED -> "not tried";
-            default -> "FAILED";
-        };
     }
 }

@@ -24,7 +24,7 @@ final class ReleaseUpgrade {
     private final Path current = RunningCluster.launcher().orElseThrow();
     private final MachineCluster cluster;
     private final ThreeReplicas replicas;
-    private final Evidence evidence;
+    private final FaultEvidence evidence;
 
     /// Starts a cluster of the earlier release.
     ReleaseUpgrade(Campaign campaign, Path earlier) throws IOException {
@@ -32,7 +32,7 @@ final class ReleaseUpgrade {
         this.earlier = earlier;
         this.cluster = campaign.machines(folder -> MachineCluster.startFrom(earlier, folder, ThreeReplicas.SIZE));
         this.replicas = new ThreeReplicas(campaign, cluster);
-        this.evidence = Evidence.of(campaign, cluster);
+        this.evidence = FaultEvidence.of(campaign, cluster);
     }
 
     void run(Load.Pace pace) throws IOException {

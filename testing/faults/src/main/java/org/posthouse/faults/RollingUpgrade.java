@@ -64,7 +64,7 @@ final class RollingUpgrade extends Campaign {
             return;
         }
         RunningSample cluster = start(layout());
-        Ledger ledger = new Ledger();
+        Ledger ledger = ledger();
         Map<String, Long> before = pids(awaitSafe(cluster));
         try (Load running = Load.start(cluster, ledger, load.pace(), seed())) {
             running.awaitFlow();

@@ -58,7 +58,7 @@ final class ScriptEdits extends Campaign {
                 boolean freeze = round % 3 == 1;
                 try {
                     edit(client, round * EDITS, owner.pid(), freeze);
-                    Evidence.of(this, cluster).ownerReplaced(before);
+                    FaultEvidence.of(this, cluster).ownerReplaced(before);
                 } finally {
                     if (freeze) {
                         Processes.signal(owner.pid(), "CONT");

@@ -193,10 +193,10 @@ final class Sessions extends Campaign {
         }
         var _ = awaitSafe(cluster);
         if (way != Way.STAY) {
-            Evidence.of(this, cluster).ownerReplaced(before);
+            FaultEvidence.of(this, cluster).ownerReplaced(before);
         }
         if (way == Way.WIPE) {
-            Evidence.of(this, cluster).replicaLost(before, node);
+            FaultEvidence.of(this, cluster).replicaLost(before, node);
         }
     }
 

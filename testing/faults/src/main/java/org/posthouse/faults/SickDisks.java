@@ -72,10 +72,10 @@ final class SickDisks extends Campaign {
             cluster.fillDisk(full, 0);
             letPass(Duration.ofSeconds(fullSeconds));
             cluster.fillDisk(full, 0);
-            Evidence.of(this, cluster).diskFull(full);
+            FaultEvidence.of(this, cluster).diskFull(full);
             report().say("%s was full for %d s; it is killed, freed and started", full, fullSeconds);
             cluster.kill(full);
-            Evidence.of(this, cluster).processEnded(full, cluster.pid(full));
+            FaultEvidence.of(this, cluster).processEnded(full, cluster.pid(full));
             cluster.freeDisk(full);
             cluster.startNode(full);
             ClusterStatus back = awaitSafe(cluster);
@@ -86,7 +86,7 @@ final class SickDisks extends Campaign {
                     .findFirst()
                     .orElseThrow();
             cluster.kill(lost);
-            Evidence.of(this, cluster).processEnded(lost, cluster.pid(lost));
+            FaultEvidence.of(this, cluster).processEnded(lost, cluster.pid(lost));
             ClusterStatus two = cluster.await(
                     "two of three go on without " + lost,
                     SAFE_LIMIT,

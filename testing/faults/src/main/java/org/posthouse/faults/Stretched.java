@@ -261,7 +261,7 @@ final class Stretched extends Campaign {
                 long cut = System.nanoTime();
                 site.getValue().cut();
                 letPass(Duration.ofSeconds(cutSeconds).dividedBy(2));
-                Evidence.of(this, cluster).nodeMissed(nodeOf(site.getKey()));
+                FaultEvidence.of(this, cluster).nodeMissed(nodeOf(site.getKey()));
                 letPass(Duration.ofSeconds(cutSeconds).minusNanos(System.nanoTime() - cut));
                 for (ClusterStatus.VirtualServer server : before.virtualServers()) {
                     boolean served = running.next(server.name(), cut + AFTER_CUT.toNanos(), SAFE_LIMIT)
@@ -298,7 +298,7 @@ final class Stretched extends Campaign {
         send(new Ledger(), nearDoors, users, seed() + 1);
         for (String machine : with(with(nodes(1, 2 * perSite + 1), "f1"), "f2")) {
             cluster.kill(machine);
-            Evidence.of(this, cluster).processEnded(machine, cluster.pid(machine));
+            FaultEvidence.of(this, cluster).processEnded(machine, cluster.pid(machine));
         }
         links.remove(FAR).close();
         cluster.kill(farNode());

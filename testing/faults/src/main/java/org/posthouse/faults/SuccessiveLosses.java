@@ -110,7 +110,7 @@ final class SuccessiveLosses extends Campaign {
         long pid = cluster.status().node(node).pid();
         long now = System.nanoTime();
         report().expect(Processes.kill(pid), "%s (pid %d) killed", node, pid);
-        Evidence.of(this, cluster).processEnded(node, pid);
+        FaultEvidence.of(this, cluster).processEnded(node, pid);
         return now;
     }
 

@@ -57,7 +57,7 @@ final class TwoAndWitness extends Campaign {
             VirtualServer before = cluster.status().virtualServer("vs1").orElseThrow();
             Wipe.delete(cluster.folder().resolve(WITNESS));
             returns(cluster, WITNESS);
-            Evidence.of(this, cluster).replicaLost(before, WITNESS);
+            FaultEvidence.of(this, cluster).replicaLost(before, WITNESS);
 
             String second = owner(cluster);
             report().expect(!second.equals(first), "%s owns vs1 now, nothing went back", second);
@@ -85,7 +85,7 @@ final class TwoAndWitness extends Campaign {
         long pid = cluster.status().node(node).pid();
         long now = System.nanoTime();
         report().expect(Processes.kill(pid), "%s (pid %d) killed", node, pid);
-        Evidence.of(this, cluster).processEnded(node, pid);
+        FaultEvidence.of(this, cluster).processEnded(node, pid);
         return now;
     }
 

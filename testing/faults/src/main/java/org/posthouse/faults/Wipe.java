@@ -46,7 +46,7 @@ final class Wipe extends Campaign {
     @Override
     public void run() throws IOException {
         RunningSample cluster = start(layout());
-        Ledger ledger = new Ledger();
+        Ledger ledger = ledger();
         ClusterStatus before = awaitSafe(cluster);
         List<String> names =
                 before.nodes().stream().map(ClusterStatus.Node::name).toList();
@@ -77,7 +77,7 @@ final class Wipe extends Campaign {
             ClusterStatus after = awaitSafe(cluster);
             report().say("safe again %.1f s after its start", (System.nanoTime() - started) / 1e9);
             for (ClusterStatus.VirtualServer server : held) {
-                Evidence.of(this, cluster).replicaLost(server, node);
+                FaultEvidence.of(this, cluster).replicaLost(server, node);
             }
             expectReplicasRisen(before, after, node);
             running.stop();
@@ -92,8 +92,9 @@ final class Wipe extends Campaign {
     /// (docs/design/replication.md).
     private void expectReplicasRisen(ClusterStatus before, ClusterStatus after, String node) {
         for (ClusterStatus.VirtualServer server : after.virtualServers()) {
-            int old = Evidence.incarnation(before.virtualServer(server.name()).orElseThrow(), node);
-            int now = Evidence.incarnation(server, node);
+            int old = FaultEvidence.incarnation(
+                    before.virtualServer(server.name()).orElseThrow(), node);
+            int now = FaultEvidence.incarnation(server, node);
             if (old >= 0 && now >= 0) {
                 report().expect(now > old, "%s on %s is incarnation %d, after %d", server.name(), node, now, old);
             }

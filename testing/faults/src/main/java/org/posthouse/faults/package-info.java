@@ -2,8 +2,9 @@
 ///
 /// `./posthouse faults NAME` ([FaultsCommand]) runs one. Each starts its own cluster through `./posthouse up` in a
 /// temporary folder on free ports, puts a [Load] on it, does its faults, reads everything back by IMAP ([ReadBack])
-/// and lets the [Ledger] compare every answer with what is there. An *expectation* that fails fails the campaign; a
-/// *goal* (a time, a ratio) is printed, and fails it under `--strict` only.
+/// and lets the [Ledger] compare every answer with what is there. A failed *expectation* fails the campaign, and
+/// so does a *fault* that did not happen ([FaultEvidence]). A missed *goal* (a time, a ratio) is named in the verdict,
+/// and is a failure under `--strict` and in [Release].
 ///
 /// [Soak] runs for hours, so its clients keep no ledger. They write a [ClientHistory], which stays below `--dir`, and a
 /// [HistoryChecker] judges it afterwards.

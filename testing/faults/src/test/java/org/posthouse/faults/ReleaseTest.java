@@ -36,6 +36,12 @@ class ReleaseTest {
     }
 
     @Test
+    void aMissedGoalFailsTheRelease() {
+        assertThat(Release.Told.of(0, List.of(), "")).isEqualTo(new Release.Told(0, "held", ""));
+        assertThat(Release.Told.of(0, List.of("median under 700 ms"), "")).isEqualTo(new Release.Told(1, "MISSED", ""));
+    }
+
+    @Test
     void theTableSaysWhatCameOfEach(@TempDir Path logs) {
         StringWriter printed = new StringWriter();
         int code = new CommandLine(new Release(List.of("clients --clients pigeon", "wipe")))

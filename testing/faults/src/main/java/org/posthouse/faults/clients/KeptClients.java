@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.posthouse.bench.Table;
 import org.posthouse.faults.Campaign;
-import org.posthouse.faults.Evidence;
+import org.posthouse.faults.FaultEvidence;
 import org.posthouse.faults.Ledger;
 import org.posthouse.faults.Ledger.Outcome;
 import org.posthouse.faults.Load;
@@ -168,7 +168,7 @@ public final class KeptClients extends Campaign {
             }
         }
         letPass(STAY);
-        Evidence.of(this, cluster).ownerReplaced(before);
+        FaultEvidence.of(this, cluster).ownerReplaced(before);
         Map<String, List<String>> troubles = troubles();
         report().say("round %d, %s of %s: %s", round, way, node, troubles.isEmpty() ? "none noticed" : troubles);
         switch (way) {

@@ -182,7 +182,8 @@ public final class ContainersCampaign extends Campaign {
         Machine other = new Machine(data(frontEnd(1)));
         var _ = cluster.command(
                 "front-end", "evict", other.frontEndFile().orElseThrow().name());
-        awaitFault("the evicted front end is not ready", () -> probe(frontEnd(1)).status() != 0);
+        awaitFault(
+                "the evicted front end is not ready", () -> probe(frontEnd(1)).status() != 0);
         awaitReady(List.of(frontEnd(1)));
     }
 

@@ -11,7 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.posthouse.faults.Campaign;
-import org.posthouse.faults.Evidence;
+import org.posthouse.faults.FaultEvidence;
 import org.posthouse.faults.soak.Symptoms;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.DavClient;
@@ -133,7 +133,7 @@ public final class DavCampaign extends Campaign {
             ClusterStatus.Node owner = status.node(before.owner());
             String killed = "round " + (round + 1) + ": killed " + owner.name();
             meetings.race(users, round, () -> report().expect(Processes.kill(owner.pid()), "%s", killed));
-            Evidence.of(this, cluster).ownerReplaced(before);
+            FaultEvidence.of(this, cluster).ownerReplaced(before);
             cluster.startNode(owner.name());
         }
     }

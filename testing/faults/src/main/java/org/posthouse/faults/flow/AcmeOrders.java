@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.posthouse.faults.Campaign;
-import org.posthouse.faults.Evidence;
+import org.posthouse.faults.FaultEvidence;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.Pebble;
 import org.posthouse.testkit.Processes;
@@ -127,7 +127,7 @@ public final class AcmeOrders extends Campaign {
                 "--eab-key-file=" + key);
         JsonNode issued = awaitShown(MissingNode.getInstance());
         // Only a request for the challenge kills it, so its end was in mid-order.
-        Evidence.of(this, cluster).processesEnded(status, List.of(coordinator));
+        FaultEvidence.of(this, cluster).processesEnded(status, List.of(coordinator));
         report().expect(
                         victim.get() == 0
                                 && pebble.logged("Added order") == 1

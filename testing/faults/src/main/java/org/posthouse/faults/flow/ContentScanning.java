@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.posthouse.faults.Campaign;
-import org.posthouse.faults.Evidence;
+import org.posthouse.faults.FaultEvidence;
 import org.posthouse.faults.Ledger.Outcome;
 import org.posthouse.faults.ReadBack;
 import org.posthouse.faults.soak.Symptoms;
@@ -140,7 +140,10 @@ public final class ContentScanning extends Campaign {
         List<Long> pids = engine.processes();
         engine.kill();
         boolean ended = Symptoms.soon(() -> pids.stream().noneMatch(Processes::alive));
-        report().fault(ended && !pids.isEmpty(), "%s is dead", engine.properties().get("engine"));
+        report().fault(
+                        ended && !pids.isEmpty(),
+                        "%s is dead",
+                        engine.properties().get("engine"));
     }
 
     private void freeze(ScanDaemon engine) throws IOException {
@@ -197,7 +200,7 @@ public final class ContentScanning extends Campaign {
         report().fault(!traffic.over(), "mail was under way at the kill");
         report().goal(reached >= rate * 0.95, "%d messages a second", rate);
         traffic.expect(250);
-        Evidence.of(this, cluster).ownerReplaced(status.virtualServers().getFirst());
+        FaultEvidence.of(this, cluster).ownerReplaced(status.virtualServers().getFirst());
         report().say("%d deferrals since the owner died", deferred.get());
         List<String> held = new ObjectMapper()
                         .readTree(cluster.command("quarantine", "list", "--json", "--max=100000"))

@@ -6,7 +6,7 @@ import org.posthouse.faults.CampaignReport;
 import org.posthouse.faults.soak.Symptoms;
 import org.posthouse.testkit.RunningCluster;
 
-/// Evidence that a front end is drained.
+/// FaultEvidence that a front end is drained.
 final class Drains {
     private Drains() {}
 

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.faults.Campaign;
-import org.posthouse.faults.Evidence;
+import org.posthouse.faults.FaultEvidence;
 import org.posthouse.scan.PackagedEngine;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.ImapClient;
@@ -164,7 +164,7 @@ public final class LearningCampaign extends Campaign {
                 }
             }
         });
-        Evidence.of(this, cluster).ownerReplaced(status.virtualServers().getFirst());
+        FaultEvidence.of(this, cluster).ownerReplaced(status.virtualServers().getFirst());
         return owner;
     }
 
@@ -180,7 +180,8 @@ public final class LearningCampaign extends Campaign {
         expectLearnt(lessons);
         var _ = awaitSafe(cluster);
         var _ = cluster.command("move", "vs1", node);
-        Evidence.of(this, cluster).seen(node + " owns vs1", now -> now.ownedBy(node).contains("vs1"));
+        FaultEvidence.of(this, cluster)
+                .seen(node + " owns vs1", now -> now.ownedBy(node).contains("vs1"));
     }
 
     /// By Redis' own counters, which include the node's marker message, and by `scan lessons`.

@@ -21,7 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.posthouse.faults.Campaign;
-import org.posthouse.faults.Evidence;
+import org.posthouse.faults.FaultEvidence;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.ForeignSite;
 import org.posthouse.testkit.FreePorts;
@@ -189,12 +189,12 @@ public final class Leaving extends Campaign {
                 report().expect(Processes.kill(pid), "%s (pid %d) killed", server.owner(), pid);
                 letPass(Duration.ofSeconds(2));
                 cluster.startNode(server.owner());
-                Evidence.of(this, cluster).ownerReplaced(server);
+                FaultEvidence.of(this, cluster).ownerReplaced(server);
             }
             case MOVE -> {
                 String said = cluster.command("move", server.name(), server.heir());
                 report().say("%s", said.strip());
-                Evidence.of(this, cluster).ownerReplaced(server);
+                FaultEvidence.of(this, cluster).ownerReplaced(server);
             }
             case DRAIN -> { // Clients are at the first one.
                 report().say("%s", cluster.command("front-end", "drain", "f2").strip());

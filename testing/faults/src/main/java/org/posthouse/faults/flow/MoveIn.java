@@ -26,7 +26,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.posthouse.bench.OldMail;
 import org.posthouse.faults.Campaign;
-import org.posthouse.faults.Evidence;
+import org.posthouse.faults.FaultEvidence;
 import org.posthouse.faults.ReplicaDigests;
 import org.posthouse.link.Authority;
 import org.posthouse.testkit.ClusterStatus;
@@ -175,7 +175,7 @@ public final class MoveIn extends Campaign {
         long done = copy.path("done").asLong();
         long total = copy.path("total").asLong();
         report().fault(done < total, "%s was killed during the copy, at %d of %d messages", owner.name(), done, total);
-        Evidence.of(this, cluster).ownerReplaced(server);
+        FaultEvidence.of(this, cluster).ownerReplaced(server);
         cluster.startNode(owner.name());
         report().print(cluster.command(LIMIT, "import", "status", "--wait"));
         awaitSafe(cluster);

@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.faults.Campaign;
-import org.posthouse.faults.Evidence;
+import org.posthouse.faults.FaultEvidence;
 import org.posthouse.faults.ReplicaDigests;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.Inn;
@@ -136,7 +136,7 @@ public final class NewsFeeding extends Campaign {
                 Processes.signal(owner.pid(), "CONT");
             }
         }
-        Evidence.of(this, cluster).ownerReplaced(server);
+        FaultEvidence.of(this, cluster).ownerReplaced(server);
         if (!freeze) {
             cluster.startNode(owner.name());
         }

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.posthouse.faults.Campaign;
-import org.posthouse.faults.Evidence;
+import org.posthouse.faults.FaultEvidence;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.Processes;
@@ -139,7 +139,7 @@ public final class RulesCampaign extends Campaign {
                 default -> send(door, stop);
             }
         });
-        Evidence.of(this, cluster).ownerReplaced(before.virtualServers().getFirst());
+        FaultEvidence.of(this, cluster).ownerReplaced(before.virtualServers().getFirst());
         cluster.startNode(owner);
     }
 

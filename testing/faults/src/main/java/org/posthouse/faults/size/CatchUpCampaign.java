@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.posthouse.faults.Campaign;
-import org.posthouse.faults.Evidence;
+import org.posthouse.faults.FaultEvidence;
 import org.posthouse.faults.Ledger;
 import org.posthouse.faults.Load;
 import org.posthouse.faults.ReadBack;
@@ -90,7 +90,7 @@ public final class CatchUpCampaign extends Campaign {
     private MachineCluster cluster;
     private ThreeReplicas replicas;
     private ReplicaProbe away;
-    private Evidence evidence;
+    private FaultEvidence evidence;
     private Load load;
 
     @Override
@@ -113,7 +113,7 @@ public final class CatchUpCampaign extends Campaign {
         cluster = machines(folder -> MachineCluster.start(folder, ThreeReplicas.SIZE));
         replicas = new ThreeReplicas(this, cluster);
         away = replicas.on(AWAY);
-        evidence = Evidence.of(this, cluster);
+        evidence = FaultEvidence.of(this, cluster);
         try (Load running = Load.start(cluster, ledger(), PACE, seed())) {
             load = running;
             for (CatchUpRound round : rounds) {

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.posthouse.faults.Campaign;
-import org.posthouse.faults.Evidence;
+import org.posthouse.faults.FaultEvidence;
 import org.posthouse.faults.web.Chromium.Look;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.ImapClient;
@@ -239,7 +239,7 @@ public final class ConsoleCampaign extends Campaign {
         Processes.kill(status.node(server.owner()).pid());
         tab.sees("vs1 is online on " + server.heir());
         tab.sees("It cannot fail over now");
-        Evidence.of(this, cluster).nodeMissed(server.owner());
+        FaultEvidence.of(this, cluster).nodeMissed(server.owner());
         report().say("%s died once the move was ordered; the page shows vs1 on %s", server.owner(), server.heir());
         tour.inspect("servers-vs1-moved", Look.DESK_LIGHT);
         tab.pretendVersion("older");
@@ -258,7 +258,7 @@ public final class ConsoleCampaign extends Campaign {
             Processes.kill(node.pid());
             tab.await(row + ":text-is('down')");
             report().say("the open page shows %s down after %.1f s", node.name(), (System.nanoTime() - killed) / 1e9);
-            Evidence.of(this, cluster).nodeMissed(node.name());
+            FaultEvidence.of(this, cluster).nodeMissed(node.name());
             if (node.equals(nodes.getLast())) {
                 tab.sees("What needs you");
                 tour.inspect("overview-node-down", Look.DESK_LIGHT);

@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.posthouse.faults.Campaign;
-import org.posthouse.faults.Evidence;
+import org.posthouse.faults.FaultEvidence;
 import org.posthouse.faults.Figures;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.ImapClient;
@@ -240,7 +240,7 @@ public final class JmapSync extends Campaign {
             }
             JmapCopy.await(following);
         }
-        Evidence.of(this, cluster).ownerReplaced(server);
+        FaultEvidence.of(this, cluster).ownerReplaced(server);
         cluster.startNode(owner.name());
         return longestNanos.get() / 1e6;
     }

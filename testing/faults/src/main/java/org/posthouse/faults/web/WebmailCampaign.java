@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.posthouse.bench.Table;
 import org.posthouse.faults.Campaign;
-import org.posthouse.faults.Evidence;
+import org.posthouse.faults.FaultEvidence;
 import org.posthouse.faults.SampleMailbox;
 import org.posthouse.faults.web.Chromium.Look;
 import org.posthouse.http.Totp;
@@ -354,7 +354,7 @@ public final class WebmailCampaign extends Campaign {
 
     private void revive() throws IOException {
         if (killed != null) {
-            Evidence.of(this, cluster).ownerReplaced(killed);
+            FaultEvidence.of(this, cluster).ownerReplaced(killed);
             cluster.startNode(killed.owner());
             killed = null;
         }

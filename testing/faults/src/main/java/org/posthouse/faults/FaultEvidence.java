@@ -11,7 +11,7 @@ import org.posthouse.testkit.RunningCluster;
 
 /// Effects that show that a fault happened. Each is noted by [CampaignReport#fault]. One that does not come in time
 /// ends the campaign too, by an exception.
-public final class Evidence {
+public final class FaultEvidence {
     private static final Duration STATUS_LIMIT = Duration.ofSeconds(90);
     private static final Duration END_LIMIT = Duration.ofSeconds(30);
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(10);
@@ -20,25 +20,24 @@ public final class Evidence {
     private final CampaignReport report;
     private final RunningCluster cluster;
 
-    private Evidence(CampaignReport report, RunningCluster cluster) {
+    private FaultEvidence(CampaignReport report, RunningCluster cluster) {
         this.report = report;
         this.cluster = cluster;
     }
 
-    public static Evidence of(Campaign campaign, RunningCluster cluster) {
-        return new Evidence(campaign.report(), cluster);
+    public static FaultEvidence of(Campaign campaign, RunningCluster cluster) {
+        return new FaultEvidence(campaign.report(), cluster);
     }
 
     /// Waits until a virtual server has an owner in another epoch. That may be the same node, started again.
     ///
     /// @param before from a status before the fault
     public void ownerReplaced(ClusterStatus.VirtualServer before) throws IOException {
-        seen(
-                before.name() + " left epoch " + before.epoch() + " of " + before.owner(),
-                now -> now.virtualServer(before.name())
-                        .filter(it -> given(it.owner()) && given(it.epoch()))
-                        .filter(it -> !it.epoch().equals(before.epoch()))
-                        .isPresent());
+        seen(before.name() + " left epoch " + before.epoch() + " of " + before.owner(), now -> now.virtualServer(
+                        before.name())
+                .filter(it -> given(it.owner()) && given(it.epoch()))
+                .filter(it -> !it.epoch().equals(before.epoch()))
+                .isPresent());
     }
 
     /// The same for one of a status.
@@ -71,9 +70,8 @@ public final class Evidence {
 
     /// Waits until the cluster misses a node. Ask before the node is brought back.
     public void nodeMissed(String node) throws IOException {
-        seen(
-                "the cluster missed " + node,
-                now -> now.nodes().stream().anyMatch(it -> it.name().equals(node) && !it.up()));
+        seen("the cluster missed " + node, now -> now.nodes().stream()
+                .anyMatch(it -> it.name().equals(node) && !it.up()));
     }
 
     /// Waits until a process is gone. It asks the cluster nothing, so it needs no quorum.
