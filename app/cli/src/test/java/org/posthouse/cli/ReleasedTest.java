@@ -137,6 +137,17 @@ class ReleasedTest extends ReleasedFixture {
                 .isLessThan(before.values().stream().reduce(0L, Long::sum) * 11 / 10);
     }
 
+    /// With the next one, what every run of CI checks.
+    @Test
+    void theNewestReleaseOpensInPlaceAndContinuesItsBackup() throws Exception {
+        aFullSampleOpensInPlaceAndContinuesItsBackup(NEWEST, 28);
+    }
+
+    @Test
+    void theNewestReleasesBackupRestoresIntoANewCluster() throws Exception {
+        aReleasedBackupRestoresIntoANewCluster(NEWEST);
+    }
+
     /// Samples of `write --all`, with their feature levels.
     @ParameterizedTest
     @CsvSource({

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,17 +39,19 @@ class UpgradePlanTest {
     @Test
     void theManualNamesTheReleaseOfEachFormatAsMessagesDo() throws IOException {
         String page = Files.readString(Path.of(System.getProperty("posthouse.root"), "docs/upgrade.md"));
-        var rows = Pattern.compile("(?m)^\\| (\\d\\S+) \\| (\\d+) ")
+        var rows = Pattern.compile("(?m)^\\| (\\d\\S+)[ a-z()]* \\| (\\d+) ")
                 .matcher(page)
                 .results()
                 .toList();
         assertThat(rows.getFirst().group(1)).isEqualTo(NodeAgent.RELEASE);
         assertThat(rows.getFirst().group(2)).isEqualTo(Integer.toString(ClusterImage.FEATURE_LEVEL));
-        for (MatchResult row : rows) {
-            int format = Integer.parseInt(row.group(2));
-            assertThat(ReleaseNames.introducing(format)).isEqualTo("release " + row.group(1));
-            assertThat(ReleaseNames.introducing(format + 1)).isNotEqualTo("release " + row.group(1));
-        }
+        // Of two releases with the same format, the earlier one is in the later row.
+        Map<Integer, String> introduced = new TreeMap<>();
+        rows.forEach(row -> introduced.put(Integer.parseInt(row.group(2)), "release " + row.group(1)));
+        assertThat(introduced).hasSizeGreaterThanOrEqualTo(4).allSatisfy((format, release) -> {
+            assertThat(ReleaseNames.introducing(format)).isEqualTo(release);
+            assertThat(ReleaseNames.introducing(format + 1)).isNotEqualTo(release);
+        });
     }
 
     @Test
