@@ -111,9 +111,7 @@ class AdministratorsTest {
     }
 
     private String type(String words) {
-        return Typed.on(Main.commandLineFor(words.split(" ")[0]), cluster.dir(), words)
-                .done()
-                .strip();
+        return Typed.on(Typed.lineFor(words), cluster.dir(), words).done().strip();
     }
 
     /// A script or a browser.

@@ -161,7 +161,7 @@ class ApiTest {
     }
 
     private Typed typed(String words) {
-        return Typed.on(Main.commandLineFor(words.split(" ")[0]), cluster.dir(), words);
+        return Typed.on(Typed.lineFor(words), cluster.dir(), words);
     }
 
     private static String upload(String content) {

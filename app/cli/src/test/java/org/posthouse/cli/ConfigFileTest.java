@@ -89,7 +89,7 @@ class ConfigFileTest extends TenantFixture {
     private Typed on(String dir, String command) {
         Stream<String> words = Stream.of((command + " --dir ~/" + dir).split(" "))
                 .map(word -> word.replace('_', ' ').replace("~", folder.toString()));
-        return Typed.on(Main.commandLineFor(command.split(" ")[0]), words);
+        return Typed.on(Typed.lineFor(command), words);
     }
 
     private String export() throws IOException {

@@ -108,8 +108,7 @@ class ImportFilesTest {
     }
 
     private Typed run(String words) {
-        return Typed.on(
-                Main.commandLineFor(words.split(" ", 2)[0]), cluster.dir(), words.replace("~", folder.toString()));
+        return Typed.on(Typed.lineFor(words), cluster.dir(), words.replace("~", folder.toString()));
     }
 
     private User user(String name) throws IOException {

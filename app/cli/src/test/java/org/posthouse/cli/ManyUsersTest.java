@@ -127,7 +127,6 @@ class ManyUsersTest {
     }
 
     private String run(String words) {
-        return Typed.on(Main.commandLineFor(words.split(" ")[0]), folder.resolve("data"), words)
-                .done();
+        return Typed.on(Typed.lineFor(words), folder.resolve("data"), words).done();
     }
 }

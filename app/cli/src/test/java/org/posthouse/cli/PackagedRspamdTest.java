@@ -232,6 +232,6 @@ class PackagedRspamdTest {
     }
 
     private Typed type(String words) {
-        return Typed.on(Main.commandLineFor(words.split(" ")[0]), folder, words);
+        return Typed.on(Typed.lineFor(words), folder, words);
     }
 }

@@ -54,7 +54,7 @@ class ScanningTest {
     Path folder;
 
     private Typed type(String words) {
-        return Typed.on(Main.commandLineFor(words.substring(0, words.indexOf(' '))), folder.resolve("data"), words);
+        return Typed.on(Typed.lineFor(words), folder.resolve("data"), words);
     }
 
     private int send(String host, String text, String... recipients) throws IOException {

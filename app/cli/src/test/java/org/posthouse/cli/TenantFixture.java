@@ -106,7 +106,7 @@ abstract class TenantFixture {
     }
 
     Typed run(String words) {
-        return Typed.on(Main.commandLineFor(words.split(" ")[0]), cluster.dir(), words.replace("~", folder.toString()));
+        return Typed.on(Typed.lineFor(words), cluster.dir(), words.replace("~", folder.toString()));
     }
 
     /// Returns what the last command has printed.

@@ -7,12 +7,21 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.posthouse.services.machine.ClusterFolder;
 import picocli.CommandLine;
 
 /// A command that has run in this process.
 record Typed(int status, String out, String err) {
+    /// By first word. Building a command line takes longer than most commands run.
+    private static final ThreadLocal<Map<String, CommandLine>> LINES = ThreadLocal.withInitial(HashMap::new);
+
+    /// This thread's command line for the command that these words begin.
+    static CommandLine lineFor(String words) {
+        return LINES.get().computeIfAbsent(words.split(" ", 2)[0], Main::commandLineFor);
+    }
 
     /// @param words with blanks between
     static Typed on(CommandLine line, Path dir, String words) {

@@ -29,7 +29,8 @@ import org.posthouse.wire.CipherSpeed;
 public record ScramCredential(ScramSalt salt, String storedKey, String serverKey) {
     /// OWASP asks for more for a hash that is kept alone; here the client computes it, at each log-in, on a telephone.
     /// This is the most that clients take which use Cyrus SASL (mbsync, KMail): they refuse a higher count.
-    static final int ITERATIONS = 65_536;
+    /// Tests that add many users lower it, but never below the minimum of RFC 7677 section 4.
+    static final int ITERATIONS = Math.max(4096, Integer.getInteger("posthouse.scram.iterations", 65_536));
 
     private static final int SALT_BYTES = 16;
     private static final int KEY_BITS = 256;

@@ -8,13 +8,26 @@ import java.security.spec.RSAKeyGenParameterSpec;
 import java.security.spec.RSAPrivateCrtKeySpec;
 import java.security.spec.RSAPublicKeySpec;
 import java.util.Base64;
+import java.util.List;
 
 /// An RSA key of 2,048 bits that everybody knows, for tests that need any: a new one takes seconds to find.
 public final class RsaKey {
     /// The key.
     public static final KeyPair PAIR = of(prime(7, 309), prime(6, 1037));
 
+    /// The lowest bits of the first primes that begin with the bits 111.
+    private static final List<Integer> PRIMES = List.of(
+            309, 1487, 2295, 2517, 3309, 5703, 6687, 8037, 9315, 9363, 9647, 10767, 10797, 11079, 11355, 11397, 11609,
+            11979, 12113, 13163, 13473, 13707, 13749, 14765);
+
     private RsaKey() {}
+
+    /// Another such key for each number from 0 to 263. Then they repeat.
+    public static KeyPair numbered(int number) {
+        int count = PRIMES.size();
+        int distance = 1 + number / count % (count / 2 - 1);
+        return of(prime(7, PRIMES.get(number % count)), prime(7, PRIMES.get((number + distance) % count)));
+    }
 
     /// Its private half as PKCS #8, in Base64.
     public static String encoded() {
