@@ -1,0 +1,29 @@
+package org.posthouse.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.EnumSet;
+import org.junit.jupiter.api.Test;
+
+/// Seeds from 1000 on, among which are clusters with sites, moving users and rolled-back disks.
+class SomeSeedsTest {
+    /// Every build plays these. The other classes here play many more, in turn.
+    @Test
+    void aFewSeedsHold() {
+        assertHold(1000, 12);
+    }
+
+    @Test
+    void freshSeedsHold() {
+        assertHold(Instant.now().getEpochSecond() * 1_000, 120);
+    }
+
+    private static void assertHold(long first, int seeds) {
+        assertThat(SeedRuns.play(first, seeds, 0, 0, false, SeedRuns.MILLIS, EnumSet.noneOf(Mistake.class)))
+                .hasSize(seeds)
+                .allSatisfy(result -> assertThat(result.failure())
+                        .as("./posthouse sim --seed %d", result.seed())
+                        .isEmpty());
+    }
+}
