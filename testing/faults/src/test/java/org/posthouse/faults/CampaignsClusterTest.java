@@ -12,11 +12,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.posthouse.faults.flow.NewsFeeding;
 import org.posthouse.faults.web.ConsoleCampaign;
 import org.posthouse.faults.web.WebmailCampaign;
@@ -24,13 +22,17 @@ import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.RunningSample;
 import org.posthouse.testkit.Wait;
 
-/// Campaigns in short form, on one sample cluster of real processes. Each checks what all before it have sent, too.
-@Tag("cluster")
+/// Campaigns in short form, on one sample cluster of real processes. Each checks what all before it have sent, too,
+/// but needs none of them to have run.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class CampaignsClusterTest {
     /// Its index is flushed often, so that a power loss finds the files in every state.
-    private static final ShortForm CAMPAIGNS = new ShortForm(folder -> RunningSample.start(
-            folder, new RunningSample.Layout(3, 2, 2, 4, Map.of("POSTHOUSE_FLUSH_BYTES", "262144"))));
+    private static final ShortForm CAMPAIGNS = new ShortForm(folder -> {
+        RunningSample cluster = RunningSample.start(
+                folder, new RunningSample.Layout(3, 2, 2, 4, Map.of("POSTHOUSE_FLUSH_BYTES", "262144")));
+        cluster.command("settings", "set", "security-notices", "off"); // The campaigns count all mail.
+        return cluster;
+    });
 
     @BeforeAll
     static void launcherIsThere() {
@@ -47,7 +49,6 @@ class CampaignsClusterTest {
     @Order(0)
     void everydayCommandsDoWhatTheySay() throws IOException {
         EverydayCommands commands = new EverydayCommands(CAMPAIGNS.cluster());
-        CAMPAIGNS.cluster().command("settings", "set", "security-notices", "off"); // The campaigns count all mail.
         commands.users();
         commands.moves();
     }
@@ -83,10 +84,13 @@ class CampaignsClusterTest {
         CAMPAIGNS.holds("insisting", "--rounds", "2", "--clients", "4", "--pause", "60");
     }
 
+    /// The one test on real processes that every build runs.
     @Test
-    @Order(1)
+    @Order(-1)
     void aKilledNodeLosesNothingAndCatchesUp() throws IOException {
-        CAMPAIGNS.holds("kill-rounds", "--rounds", "1", "--nodes", "n1", "--rate", "30");
+        String owner =
+                CAMPAIGNS.cluster().status().virtualServer("vs1").orElseThrow().owner();
+        CAMPAIGNS.holds("kill-rounds", "--rounds", "1", "--nodes", owner, "--rate", "30");
     }
 
     @Test
@@ -158,7 +162,6 @@ class CampaignsClusterTest {
     /// After those that read all mailboxes, since its mail is in no ledger.
     @Test
     @Order(10)
-    @ResourceLock(ShortForm.INTERFACES)
     void anAdministratorWorksInTheConsoleWhileANodeDies() throws IOException {
         Optional<String> missing = new ConsoleCampaign().missing();
         assumeTrue(missing.isEmpty(), () -> "skipped: " + missing.get());
@@ -167,7 +170,6 @@ class CampaignsClusterTest {
 
     @Test
     @Order(10)
-    @ResourceLock(ShortForm.INTERFACES)
     void somebodyRepliesForwardsAndSearchesInTheWebmail() throws IOException {
         Optional<String> missing = new WebmailCampaign().missing();
         assumeTrue(missing.isEmpty(), () -> "skipped: " + missing.get());

@@ -5,27 +5,26 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
-import org.junit.jupiter.api.parallel.ResourceLockTarget;
 import org.posthouse.testkit.Installed;
 import org.posthouse.testkit.MachineCluster;
 import org.posthouse.testkit.RunningSample;
 
 /// Campaigns in short form on machines of their own, joined by token: links that are cut and addresses that move are
 /// there only.
-@Tag("cluster")
-@ResourceLock(value = ShortForm.INTERFACES, mode = ResourceAccessMode.READ, target = ResourceLockTarget.CHILDREN)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MachinesClusterTest {
-    private static final ShortForm THREE = new ShortForm(folder -> MachineCluster.start(folder, 3, 1, false));
+    /// Only `catch-up` needs disks of their own.
+    private static final ShortForm THREE =
+            new ShortForm(folder -> MachineCluster.missingDisks(Path.of("/tmp")).isEmpty()
+                    ? MachineCluster.start(folder, 3, 1, 2, Set.of(MachineCluster.Own.DISK), ThreeReplicas.SIZE)
+                    : MachineCluster.start(folder, 3, 1, false));
 
     @BeforeAll
     static void launcherIsThere() {
@@ -36,6 +35,14 @@ class MachinesClusterTest {
     @AfterAll
     static void end() throws IOException {
         THREE.close();
+    }
+
+    @Test
+    @Order(0)
+    void aCopySurvivesAShortDiskAFlippedBitAndTheLossOfEitherEnd() throws IOException {
+        Optional<String> missing = MachineCluster.missingDisks(Path.of("/tmp"));
+        assumeTrue(missing.isEmpty(), () -> "skipped: " + missing.get());
+        THREE.holds("catch-up --rounds copy+short+flip+restart+failover --wait-seconds 2".split(" "));
     }
 
     /// The one that is killed loses its disk, and joins again.
@@ -61,15 +68,8 @@ class MachinesClusterTest {
     @Order(3)
     void anAddressOfTheFrontEndsAnswersElsewhereWhenItsHolderIsLost() throws IOException {
         assumeAddressesCanMove();
+        THREE.close();
         ShortForm.alone("public-address --nodes 1 --rounds 1 --ways KILL".split(" "));
-    }
-
-    @Test
-    @Order(4)
-    void aCopySurvivesAShortDiskAFlippedBitAndTheLossOfEitherEnd() throws IOException {
-        Optional<String> missing = MachineCluster.missingDisks(Path.of("/tmp"));
-        assumeTrue(missing.isEmpty(), () -> "skipped: " + missing.get());
-        ShortForm.alone("catch-up --rounds copy+short+flip+restart+failover --wait-seconds 2".split(" "));
     }
 
     private static void assumeAddressesCanMove() {

@@ -13,21 +13,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.testkit.Installed;
 import org.posthouse.testkit.RunningSample;
 import org.posthouse.testkit.Wait;
 
 /// The manual's commands work on a sample cluster, each typed as soon as the one before has returned.
-@Tag("cluster")
-@Tag("slow")
-@EnabledIfSystemProperty(
-        named = "posthouse.campaigns",
-        matches = "true|\\d*0",
-        disabledReason = "it runs with -Dposthouse.campaigns=true, and in CI for one commit in ten")
 class ManualClusterTest {
 
     /// The destructive ones come last.

@@ -11,14 +11,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.RunningSample;
 
 /// A machine that is suspended for some seconds, or moved to another host, while nobody takes over from it.
-@Tag("cluster")
 class PauseClusterTest {
     @TempDir
     Path folder;

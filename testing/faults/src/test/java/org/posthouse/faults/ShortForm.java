@@ -14,12 +14,9 @@ import org.posthouse.testkit.RunningCluster;
 import picocli.CommandLine;
 
 /// Campaigns in short form, some of them on one cluster, which is started when the first asks for it. A campaign's
-/// story goes to a file below `target`; what is said is one line.
+/// story goes to a file below `target`; what is said is one line. Only one cluster runs at a time: two starve each
+/// other on two cores, and Chromium aborts its requests when another cluster adds a network interface.
 final class ShortForm implements AutoCloseable {
-    /// A lock that tests share while they add network interfaces to the machine, and that a browser needs for itself:
-    /// Chromium aborts its requests at each such change (ERR_NETWORK_CHANGED).
-    static final String INTERFACES = "network interfaces";
-
     private static final Duration FORKED_LIMIT = Duration.ofMinutes(15);
     private static final Path STORIES = Path.of("target", "campaigns");
 

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.faults.FaultsCommand;
@@ -24,7 +23,6 @@ import org.posthouse.testkit.RunningSample;
 import org.posthouse.testkit.Wait;
 
 /// Chromium's virtual authenticator and three real nodes. `-Dposthouse.pictures=FOLDER` saves screenshots.
-@Tag("cluster")
 class PasskeyClusterTest {
     private static final String ANN = "ann@passkeys.example";
     private static final String PASSWORD = "lantern-harbor";

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.backup.BackupDisk;
@@ -25,7 +24,6 @@ import org.posthouse.testkit.ScriptedNames;
 
 /// Chromium takes an empty cluster of three machines through the overview's list, and then through [EverydayJobs].
 /// Commands only stand for installing machines and programs. `-Dposthouse.pictures=FOLDER` saves screenshots.
-@Tag("cluster")
 class SetupListClusterTest {
     static final String ANN = "ann@example.org";
     static final String PASSWORD = "lantern-harbor-quince";

@@ -1,7 +1,6 @@
 package org.posthouse.faults.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.gson.JsonParser;
 import com.microsoft.playwright.CDPSession;
@@ -15,11 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.faults.CampaignReport;
-import org.posthouse.faults.FaultsCommand;
 import org.posthouse.faults.web.Chromium.Look;
 import org.posthouse.http.Totp;
 import org.posthouse.testkit.ImapClient;
@@ -29,8 +24,7 @@ import org.posthouse.testkit.Wait;
 
 /// Webmail's Security tab and out-of-office, and people's own pages in other languages, on a real node.
 /// `-Dposthouse.pictures=FOLDER` saves screenshots in all looks.
-@Tag("cluster")
-class SettingsClusterTest {
+final class SettingsTrial {
     private static final String ANN = "ann@settings.example";
     private static final String TEAM = "info@settings.example";
     private static final String FIRST_PASSWORD = "lantern-harbor";
@@ -45,27 +39,23 @@ class SettingsClusterTest {
               while (texts.nextNode()) texts.currentNode.data += ' ' + texts.currentNode.data;
             }""";
 
-    private RunningSample cluster;
+    private final RunningSample cluster;
     private Chromium browser;
     private WebmailTab tab;
 
-    @Test
-    void anAdministratorLooksAfterHerOwnAccount(@TempDir Path folder) throws IOException {
-        Optional<String> missing = Installed.missingBrowser().or(RunningSample::missing);
-        assumeTrue(missing.isEmpty(), () -> "skipped: " + missing.get());
-        FaultsCommand.commandsInside();
-        try (RunningSample started =
-                RunningSample.start(folder.resolve("data"), new RunningSample.Layout(1, 1, 1, 1, Map.of()))) {
-            cluster = started;
-            String site = "https://localhost:" + cluster.https().getPort();
-            type("settings set web-url " + site);
-            type("settings set security-notices 5");
-            type("domain add settings.example");
-            type("user add " + ANN + " --password " + FIRST_PASSWORD);
-            type("role grant " + ANN + " domain --domain settings.example");
-            type("mailbox add " + TEAM + " --member " + ANN);
-            Chromium.run(Installed.CHROMIUM, Installed.node().orElseThrow(), site, this::visit);
-        }
+    SettingsTrial(RunningSample cluster) {
+        this.cluster = cluster;
+    }
+
+    void run() throws IOException {
+        String site = "https://localhost:" + cluster.https().getPort();
+        type("settings set web-url " + site);
+        type("settings set security-notices 5");
+        type("domain add settings.example");
+        type("user add " + ANN + " --password " + FIRST_PASSWORD);
+        type("role grant " + ANN + " domain --domain settings.example");
+        type("mailbox add " + TEAM + " --member " + ANN);
+        Chromium.run(Installed.CHROMIUM, Installed.node().orElseThrow(), site, this::visit);
     }
 
     private void visit(Chromium opened) throws IOException {

@@ -3,59 +3,48 @@ package org.posthouse.faults.web;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.posthouse.faults.FaultsCommand;
 import org.posthouse.faults.web.Chromium.Look;
 import org.posthouse.testkit.Installed;
 import org.posthouse.testkit.RunningSample;
 
 /// The operations' forms, and the pages for users, out-of-office, rooms, sending limits and public folders, in Chromium
 /// and on a real node. `-Dposthouse.pictures=FOLDER` checks all looks, and saves screenshots.
-@Tag("cluster")
-class FormsClusterTest {
+final class FormsTrial {
     private static final String ANN = "ann@example.org";
     private static final String MARKUP = "<img src=x onerror=alert(1)>";
 
-    private RunningSample cluster;
+    private final RunningSample cluster;
     private Chromium tab;
     private int inspected;
 
-    @Test
-    void anAdministratorNeedsNoTerminal(@TempDir Path folder) throws IOException {
-        Optional<String> missing = Installed.missingBrowser().or(RunningSample::missing);
-        assumeTrue(missing.isEmpty(), () -> "skipped: " + missing.get());
-        FaultsCommand.commandsInside();
-        try (RunningSample started =
-                RunningSample.start(folder.resolve("data"), new RunningSample.Layout(1, 2, 1, 1, Map.of()))) {
-            cluster = started;
-            type("user add anne@example.org --password not-known-to-her");
-            Chromium.run(
-                    Installed.CHROMIUM,
-                    Installed.node().orElseThrow(),
-                    cluster.https().toString(),
-                    opened -> {
-                        tab = opened;
-                        tab.open(type("console").strip());
-                        tab.submit("Sign in");
-                        user();
-                        sendingLimits();
-                        outOfOffice();
-                        rooms();
-                        publicFolders();
-                        filesAndConfirmation();
-                        tasksAndRefusals();
-                        assertThat(tab.complaints()).isEmpty();
-                    });
-        }
+    FormsTrial(RunningSample cluster) {
+        this.cluster = cluster;
+    }
+
+    void run() throws IOException {
+        type("user add anne@example.org --password not-known-to-her");
+        Chromium.run(
+                Installed.CHROMIUM,
+                Installed.node().orElseThrow(),
+                cluster.https().toString(),
+                opened -> {
+                    tab = opened;
+                    tab.open(type("console").strip());
+                    tab.submit("Sign in");
+                    user();
+                    sendingLimits();
+                    outOfOffice();
+                    rooms();
+                    publicFolders();
+                    filesAndConfirmation();
+                    tasksAndRefusals();
+                    assertThat(tab.complaints()).isEmpty();
+                });
     }
 
     private void user() throws IOException {
@@ -215,6 +204,7 @@ class FormsClusterTest {
         tab.send("Show");
         tab.await("#answer td:has-text('info@')");
         inspect("result");
+        type("group online vs2");
     }
 
     private void send(String button, String... fields) throws IOException {

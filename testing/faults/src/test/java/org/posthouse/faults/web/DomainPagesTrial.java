@@ -2,7 +2,6 @@ package org.posthouse.faults.web;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -13,13 +12,8 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.faults.CampaignReport;
-import org.posthouse.faults.FaultsCommand;
 import org.posthouse.faults.web.Chromium.Look;
 import org.posthouse.mailauth.DkimKey;
 import org.posthouse.mailauth.DkimSigner;
@@ -32,8 +26,7 @@ import org.posthouse.testkit.Wait;
 
 /// The console's pages for DKIM keys, MTA-STS, reports, block lists and attachments, on a real node.
 /// `-Dposthouse.pictures=FOLDER` saves screenshots in all looks.
-@Tag("cluster")
-class DomainPagesClusterTest {
+final class DomainPagesTrial {
     private static final String DOMAIN = "shire.example";
     private static final String ANN = "ann@" + DOMAIN;
     private static final DkimKey KEY = DkimKey.read("far.example", "s", RsaKey.encoded());
@@ -41,20 +34,17 @@ class DomainPagesClusterTest {
             Optional.ofNullable(System.getProperty("posthouse.pictures")).map(Path::of);
 
     private ScriptedNames names;
-    private RunningSample cluster;
+    private final RunningSample cluster;
     private Chromium tab;
     private ConsoleTour tour;
 
-    @Test
-    void anAdministratorLooksAfterADomain(@TempDir Path folder) throws IOException {
-        Optional<String> missing = Installed.missingBrowser().or(RunningSample::missing);
-        assumeTrue(missing.isEmpty(), () -> "skipped: " + missing.get());
-        FaultsCommand.commandsInside();
-        try (ScriptedNames dns = new ScriptedNames();
-                RunningSample started =
-                        RunningSample.start(folder.resolve("data"), new RunningSample.Layout(1, 1, 1, 1, Map.of()))) {
+    DomainPagesTrial(RunningSample cluster) {
+        this.cluster = cluster;
+    }
+
+    void run() throws IOException {
+        try (ScriptedNames dns = new ScriptedNames()) {
             names = dns.with(DOMAIN + " MX 10 mail." + DOMAIN + ".").text("s._domainkey.far.example", KEY.published());
-            cluster = started;
             type("settings set name-servers 127.0.0.1:" + names.address().getPort());
             type("domain add " + DOMAIN);
             type("user add " + ANN + " --password " + ConsoleCampaign.PASSWORD);
