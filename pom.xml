@@ -137,6 +137,10 @@
     <palantir-java-format.version>2.80.0</palantir-java-format.version>
     <!-- When a JVM of tests counts as hanging. -->
     <test.seconds>1200</test.seconds>
+    <!-- The folder below target. CI's further runs each have their own. -->
+    <test.reports>surefire-reports</test.reports>
+    <!-- The AOT cache takes longer to make than it saves the one cluster of the quick tests. -->
+    <test.skip-rehearsal>true</test.skip-rehearsal>
     <test.heap>-Xmx1g</test.heap>
     <!-- The first compiler alone halves the CPU time of tests. Those that compute get the second, and it inlines less. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
@@ -328,11 +332,15 @@
             <runOrder>alphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
             <!-- What tests print, and their times, are in target/surefire-reports; .ci/report tells what matters of it. -->
+            <reportsDirectory>${project.build.directory}/${test.reports}</reportsDirectory>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <statelessTestsetInfoReporter implementation="org.apache.maven.plugin.surefire.extensions.SurefireStatelessTestsetInfoReporter">
               <disable>true</disable>
             </statelessTestsetInfoReporter>
-            <environmentVariables><POSTHOUSE_NODE_JAVA_OPTS>${test.nodes}</POSTHOUSE_NODE_JAVA_OPTS></environmentVariables>
+            <environmentVariables>
+              <POSTHOUSE_NODE_JAVA_OPTS>${test.nodes}</POSTHOUSE_NODE_JAVA_OPTS>
+              <POSTHOUSE_TEST_REPORTS>${project.build.directory}/${test.reports}</POSTHOUSE_TEST_REPORTS>
+            </environmentVariables>
             <systemPropertyVariables>
               <java.io.tmpdir>${project.build.directory}/tmp</java.io.tmpdir>
               <posthouse.root>${maven.multiModuleProjectDirectory}</posthouse.root>
@@ -379,23 +387,14 @@
             <configuration>
               <fork>true</fork>
               <executable>${maven.multiModuleProjectDirectory}/.mvn/javac</executable>
-              <compilerArgs combine.children="append">
-                <!-- The same checks as in format-check. -->
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:MissingSummary:OFF -Xep:InvalidBlockTag:OFF -Xep:EscapedEntity:OFF -Xep:UnnecessaryParentheses:OFF -Xep:StringSplitter:OFF -Xep:EffectivelyPrivate:OFF -Xep:ArrayRecordComponent:OFF</arg>
-              </compilerArgs>
-              <annotationProcessorPaths>
-                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${error-prone.version}</version></path>
-              </annotationProcessorPaths>
             </configuration>
           </plugin>
         </plugins>
       </build>
     </profile>
-    <!-- The formatter reads Java 25 only on a JDK that does: .ci/run and HACKING.md start Maven on 25 for it.
-         The launcher builds without these checks, which take most of the time. -->
+    <!-- Error Prone and the formatter, which .ci/run adds. Maven itself must run on JDK 25 for them. -->
     <profile>
-      <id>format-check</id>
-      <activation><jdk>[25,)</jdk><property><name>!posthouse.unchecked</name></property></activation>
+      <id>checks</id>
       <build>
         <plugins>
           <!-- Error Prone is loaded once, with the plugin. From a processor path each compilation would load and warm it anew. -->
@@ -480,26 +479,19 @@
         </plugins>
       </build>
     </profile>
-    <!-- Runs the tests that the property names a second time, with all outside programs hidden. See .ci/run. -->
+    <!-- The heavy tests too. Without it, only the quick ones run (docs/testing.md). -->
     <profile>
-      <id>without-peers</id>
-      <activation><property><name>posthouse.without-peers</name></property></activation>
+      <id>all</id>
+      <activation><property><name>posthouse.campaigns</name></property></activation>
+      <properties>
+        <test.seconds>10800</test.seconds>
+        <test.skip-rehearsal>${skipTests}</test.skip-rehearsal>
+      </properties>
       <build>
         <plugins>
           <plugin>
             <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>without-peers</id>
-                <goals><goal>test</goal></goals>
-                <configuration>
-                  <test>${posthouse.without-peers}</test>
-                  <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-                  <reportsDirectory>${project.build.directory}/without-peers-reports</reportsDirectory>
-                  <environmentVariables><POSTHOUSE_PEERS>hidden</POSTHOUSE_PEERS></environmentVariables>
-                </configuration>
-              </execution>
-            </executions>
+            <configuration><systemPropertyVariables><posthouse.tests>all</posthouse.tests></systemPropertyVariables></configuration>
           </plugin>
         </plugins>
       </build>

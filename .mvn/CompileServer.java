@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.spi.ToolProvider;
 
-/// Runs the compilations of one Maven build in one JVM, so that javac and Error Prone stay warm. The script `javac`
+/// Runs the compilations of one Maven build in one JVM, so that javac stays warm. The script `javac`
 /// beside this file starts it, and writes the number N of each request into the pipe `requests`. The server compiles
 /// with the file `N.arguments`, and answers in `N.output` and `N.status`.
 public final class CompileServer {

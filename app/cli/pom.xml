@@ -20,6 +20,12 @@
   </dependencies>
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables><posthouse.scram.iterations>4096</posthouse.scram.iterations></systemPropertyVariables>
+        </configuration>
+      </plugin>
       <!-- What the launcher starts: the modules' jars and their libraries, as one line, relative to the checkout. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -79,13 +85,13 @@
               </target>
             </configuration>
           </execution>
-          <!-- The tests of bench and faults start some seventy processes: with the AOT cache, as users do. -->
+          <!-- The heavy tests of bench and faults start some seventy processes: with the AOT cache, as users do. -->
           <execution>
             <id>rehearse</id>
             <phase>verify</phase>
             <goals><goal>run</goal></goals>
             <configuration>
-              <skip>${skipTests}</skip>
+              <skip>${test.skip-rehearsal}</skip>
               <target>
                 <exec executable="${maven.multiModuleProjectDirectory}/posthouse" failonerror="true">
                   <env key="POSTHOUSE_NO_BUILD" value="rehearse"/>

@@ -92,10 +92,10 @@
     </plugins>
   </build>
   <profiles>
-    <!-- This module is built last, so it lists the skipped tests of all. CI prints that report itself. -->
+    <!-- This module is built last, so it lists the tests of all that were skipped or left out. CI prints that report itself. -->
     <profile>
       <id>report-skips</id>
-      <activation><property><name>!posthouse.campaigns</name></property></activation>
+      <activation><property><name>!posthouse.costs</name></property></activation>
       <build>
         <plugins>
           <plugin>
@@ -113,29 +113,6 @@
                     <echo level="warning" message="${report}"/>
                   </target>
                 </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- The slow campaigns get a JVM of their own: with the others they can last as long as one that hangs. -->
-      <id>slow-campaigns</id>
-      <activation><property><name>posthouse.campaigns</name></property></activation>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-test</id>
-                <configuration><excludedGroups>slow</excludedGroups></configuration>
-              </execution>
-              <execution>
-                <id>slow-campaigns</id>
-                <goals><goal>test</goal></goals>
-                <configuration><groups>slow</groups></configuration>
               </execution>
             </executions>
           </plugin>

@@ -4,16 +4,13 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Locale;
-import java.util.Random;
-import java.util.stream.Collectors;
-import java.util.zip.Deflater;
+import org.posthouse.testkit.HostSpeed;
 
 /// The conditions under which figures were measured; figures without them mean nothing.
 public final class Conditions {
@@ -31,7 +28,7 @@ public final class Conditions {
                         + "  disk     %s on %s (%s): %,.0f appends/s of 10 kB with fdatasync on one thread%n",
                 Runtime.getRuntime().availableProcessors(),
                 cpu(),
-                hostSpeed(diskFor.dividedBy(2)),
+                HostSpeed.measure(diskFor.dividedBy(2), System::nanoTime),
                 loadAverage(),
                 memory(),
                 System.getProperty("os.name"),
@@ -43,28 +40,6 @@ public final class Conditions {
                 store.name(),
                 store.type(),
                 appendsPerSecond(folder, diskFor));
-    }
-
-    /// The MB a second that zlib compresses of a fixed text on one thread. It does not depend on the JIT compiler.
-    static double hostSpeed(Duration duration) {
-        byte[] text = new Random(1)
-                .ints(20_000, 0, 2_000)
-                .mapToObj(word -> Integer.toString(word * word, 36))
-                .collect(Collectors.joining(" "))
-                .getBytes(StandardCharsets.US_ASCII);
-        byte[] packed = new byte[text.length];
-        try (Deflater zlib = new Deflater(Deflater.BEST_SPEED)) {
-            long start = System.nanoTime();
-            long bytes = 0;
-            do {
-                zlib.reset();
-                zlib.setInput(text);
-                zlib.finish();
-                int _ = zlib.deflate(packed);
-                bytes += zlib.getBytesRead();
-            } while (System.nanoTime() - start < duration.toNanos());
-            return bytes * 1e3 / (System.nanoTime() - start);
-        }
     }
 
     /// Processes that ran or waited to run, on average over the last minute.
