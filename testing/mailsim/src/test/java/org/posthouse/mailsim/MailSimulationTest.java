@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Plays a few seeds. The newer features join at seed 1000. [MoreSeedsTest] has more, and [SavedStoriesTest] and
+/// Plays two short seeds. The newer features join at seed 1000. [MoreSeedsTest] has more, and [SavedStoriesTest] and
 /// [PlantedMistakeTest] the stories in the resources.
 class MailSimulationTest {
     @TempDir
@@ -21,7 +21,7 @@ class MailSimulationTest {
 
     @BeforeAll
     static void playAll() throws IOException, InterruptedException {
-        seeds = PlayedStories.ofSeeds(folder, LongStream.of(1000, 1001));
+        seeds = PlayedStories.ofSeeds(folder, LongStream.of(1000, 1001), PlayedStories.STEPS / 2);
         played = PlayedStories.play(folder, seeds);
     }
 

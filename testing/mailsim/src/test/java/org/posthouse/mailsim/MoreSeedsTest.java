@@ -18,7 +18,7 @@ class MoreSeedsTest {
 
     @Test
     void theFirstSeedsHoldWithTheSameTraceInAColdJvmAndInAWarmOne() throws IOException, InterruptedException {
-        List<Path> seeds = PlayedStories.ofSeeds(folder, LongStream.of(0, 1));
+        List<Path> seeds = PlayedStories.ofSeeds(folder, LongStream.of(0, 1), PlayedStories.STEPS);
         Path again = Files.copy(seeds.getFirst(), folder.resolve("again.txt"));
         PlayedStories played = PlayedStories.play(folder, List.of(seeds.getFirst(), seeds.getLast(), again));
         seeds.forEach(played::assertHolds);
@@ -30,7 +30,7 @@ class MoreSeedsTest {
 
     @Test
     void seedsOfAllFeaturesHold() throws IOException, InterruptedException {
-        PlayedStories.assertSeedsHold(folder, LongStream.range(1002, 1010));
+        PlayedStories.assertSeedsHold(folder, LongStream.range(1000, 1008));
     }
 
     /// A failure names its seed, for `./posthouse sim --mail --seed`.

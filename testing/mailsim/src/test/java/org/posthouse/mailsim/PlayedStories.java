@@ -15,7 +15,9 @@ import java.util.stream.Stream;
 /// seeds.
 record PlayedStories(int status, String output) {
     static final Path RESOURCES = Path.of("src/test/resources");
-    private static final int STEPS = 80;
+
+    /// Of a seed, as `./posthouse sim --mail` plays it.
+    static final int STEPS = 80;
 
     static PlayedStories play(Path folder, List<Path> stories) throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>(List.of("--keep-going", "--counts", "--shrink", "0", "--story"));
@@ -29,19 +31,19 @@ record PlayedStories(int status, String output) {
     }
 
     /// Writes the story of each seed into the folder.
-    static List<Path> ofSeeds(Path folder, LongStream seeds) throws IOException {
+    static List<Path> ofSeeds(Path folder, LongStream seeds, int steps) throws IOException {
         List<Path> stories = new ArrayList<>();
         for (long seed : seeds.toArray()) {
             stories.add(Files.writeString(
                     folder.resolve("seed-" + seed + ".txt"),
-                    MailStory.of(seed, STEPS).toString()));
+                    MailStory.of(seed, steps).toString()));
         }
         return stories;
     }
 
     /// Plays the seeds, and asserts that all promises hold.
     static void assertSeedsHold(Path folder, LongStream seeds) throws IOException, InterruptedException {
-        List<Path> stories = ofSeeds(folder, seeds);
+        List<Path> stories = ofSeeds(folder, seeds, STEPS);
         PlayedStories played = play(folder, stories);
         stories.forEach(played::assertHolds);
         played.assertExitsWithZero();

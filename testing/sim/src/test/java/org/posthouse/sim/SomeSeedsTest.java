@@ -11,7 +11,7 @@ class SomeSeedsTest {
     /// Every build plays these. The other classes here play many more, in turn.
     @Test
     void aFewSeedsHold() {
-        assertHold(1000, 12);
+        assertHold(1000, 6);
     }
 
     @Test

@@ -151,8 +151,11 @@ class HistoryCheckerTest {
             history.write("s", Step.INVOKE, "DELIVER in m");
             history.write("s", Step.REFUSED, "452 no room\r\nnow");
             checks(file, 1, "has no final read of in");
+            checks(file, 1, "FAILED: the history has acknowledged mail");
+            history.write("s", Step.INVOKE, "DELIVER in n");
+            history.write("s", Step.OK, "");
             history.write("z", Step.INVOKE, "FINAL_READ in 1 " + ClientHistory.UID_MAX);
-            history.write("z", Step.OK, "7");
+            history.write("z", Step.OK, "7 1:n:");
         }
         checks(file, 0, "answered 1 times: 452 no room  now");
         Files.writeString(file, "1 s INVOKE DELIVER in m\n2 a OK\n");

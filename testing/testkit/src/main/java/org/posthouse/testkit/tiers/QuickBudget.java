@@ -16,7 +16,7 @@ final class QuickBudget {
     static final int ELAPSED_SECONDS_MAX = 60;
 
     /// Of all classes together. Two cores could not do that and the build in twelve minutes.
-    static final int TOTAL_CPU_SECONDS_MAX = 1100;
+    static final int TOTAL_CPU_SECONDS_MAX = 900;
 
     /// What the quick tests of a class have cost.
     record ClassCost(String name, double cpuSeconds, double seconds) {
