@@ -269,7 +269,7 @@ class ReleasedTest extends ReleasedFixture {
         assertMail(commit, "/messages");
         assertThat(Typed.on(POSTHOUSE, folder.dir(), "folder list --json").done())
                 .contains("firm.talk", "talk@example.org", "author");
-        for (String what : List.of("mailbox user1", "folder user1 INBOX")) {
+        for (String what : List.of("mailbox user1@example.org", "folder user1@example.org INBOX")) {
             assertThat(Typed.on(
                                     POSTHOUSE,
                                     folder.dir(),
