@@ -135,6 +135,8 @@
     <plexus-compiler.version>2.15.0</plexus-compiler.version>
     <jacoco.version>0.8.14</jacoco.version>
     <palantir-java-format.version>2.80.0</palantir-java-format.version>
+    <!-- A commit: the formatter skips the files that are unchanged since then. .ci/run sets it. -->
+    <format.since>NONE</format.since>
     <!-- When a JVM of tests counts as hanging. -->
     <test.seconds>1200</test.seconds>
     <!-- The folder below target. CI's further runs each have their own. -->
@@ -355,6 +357,7 @@
           <artifactId>spotless-maven-plugin</artifactId>
           <version>3.1.0</version>
           <configuration>
+            <ratchetFrom>${format.since}</ratchetFrom>
             <java>
               <palantirJavaFormat><version>${palantir-java-format.version}</version></palantirJavaFormat>
               <removeUnusedImports/>
