@@ -121,7 +121,7 @@ public final class FrontEndProcess {
                 identity);
         running.complete(started);
         started.rememberNodesIn(setup.folder().resolve(FrontEndSetup.KNOWN_NODES));
-        Readings.offer(setup.name(), started.services(), started.incoming());
+        Readings.offer(setup.name(), setup.folder(), started.services(), started.incoming());
         TrustService.ofFrontEnd(started.services(), identity);
         Renewal _ = Renewal.start(identity, setup.authority(), started::nodes);
         return started;

@@ -101,7 +101,11 @@ record Recovering(Installation installation, NodeSetup setup, NodeRecovery recov
         lostNodes().forEach(node -> text.append("- ").append(node).append(" is out of the cluster for good.\n"));
         recovery.held().forEach((group, held) -> {
             if (!group.equals(ClusterImage.CLUSTER_GROUP)) {
-                text.append(kept(group, held, now));
+                text.append(recovery.damagedLog(group)
+                        .map(what -> "- " + group + " goes on from its store, because its log is damaged: " + what
+                                + ". Afterwards 'posthouse status' names the entries that the store lacked."
+                                + " LOST is also what only the lost nodes had.\n")
+                        .orElseGet(() -> kept(group, held, now)));
             }
         });
         for (String server : recovery.lost()) {

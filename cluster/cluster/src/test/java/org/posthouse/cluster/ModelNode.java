@@ -102,7 +102,8 @@ public final class ModelNode {
                     replicas(),
                     heartbeats.peers(cluster.now),
                     heartbeats.seenOpen(known),
-                    true);
+                    true,
+                    false);
             List<DutyEffect> effects = duties.step(new DutyMachine.Input(List.copyOf(results), view), cluster.now);
             results.clear();
             for (DutyEffect effect : effects) {

@@ -69,6 +69,10 @@ class PlanTest {
         ObjectMapper mapper = JsonNamesTest.mapper();
         String text = mapper.writeValueAsString(cluster.image);
         assertThat(mapper.readValue(text, ClusterImage.class)).isEqualTo(cluster.image);
+        assertThat(ImageDigest.of(cluster.image))
+                .isEqualTo(ImageDigest.of(mapper.readValue(text, ClusterImage.class)))
+                .isNotEqualTo(
+                        ImageDigest.of(mapper.readValue(text.replace("\"hash\"", "\"hasi\""), ClusterImage.class)));
         for (CoordinatorMachine.Decided kept : cluster.kept) {
             String command = mapper.writeValueAsString(kept.command());
             assertThat(mapper.readValue(command, Command.class)).isEqualTo(kept.command());

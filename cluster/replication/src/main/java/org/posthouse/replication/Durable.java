@@ -44,7 +44,12 @@ public final class Durable {
             Files.createLink(to, from);
         } catch (UnsupportedOperationException | IOException _) {
             Files.copy(from, to);
-            syncFile(to);
+            try {
+                syncFile(to);
+            } catch (IOException e) {
+                Files.delete(to); // It would read as whole, though it is not on disk.
+                throw e;
+            }
         }
     }
 

@@ -8,14 +8,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.server.storage.StorageImplUtils;
 import org.apache.ratis.util.SizeInBytes;
+import org.posthouse.replication.damage.LastState;
 import org.posthouse.wire.AtomicFiles;
+import org.posthouse.wire.damage.DamageLog;
 
 /// A group's folder on disk (see the package comment for the layout): who this process is in the group, where
 /// Ratis keeps its log, where the snapshots lie.
@@ -24,6 +28,7 @@ import org.posthouse.wire.AtomicFiles;
 /// @param id Ratis' name of the group, which names its folder inside
 public record GroupFolder(Path path, RaftGroupId id) {
     static final String MEMBER = "member";
+    private static final String DISTRUSTED = "distrusted";
     private static final String FORMAT = "posthouse-member 1";
     private static final int DELETE_ATTEMPTS = 100;
     private static final Duration DELETE_PAUSE = Duration.ofMillis(50);
@@ -62,7 +67,7 @@ public record GroupFolder(Path path, RaftGroupId id) {
     State state() throws IOException {
         // A file that may not be read is not absent: reading it then fails.
         if (Files.notExists(path.resolve(MEMBER))) {
-            return State.ABSENT;
+            return LastState.read(current()).isPresent() ? State.MADE : State.ABSENT;
         }
         return lines().contains("state begun") ? State.BEGUN : State.MADE;
     }
@@ -103,6 +108,12 @@ public record GroupFolder(Path path, RaftGroupId id) {
     /// Makes the folder, or says that it is made. Durable on return.
     void write(Identity identity, State state) throws IOException {
         Files.createDirectories(snapshots());
+        AtomicFiles.write(path.resolve(MEMBER), text(identity, state).getBytes(StandardCharsets.UTF_8));
+        Durable.syncFolder(path.getParent());
+    }
+
+    /// The content of the file `member`.
+    static String text(Identity identity, State state) {
         List<String> lines = new ArrayList<>();
         lines.add(FORMAT);
         lines.add("self " + identity.self());
@@ -111,8 +122,32 @@ public record GroupFolder(Path path, RaftGroupId id) {
             lines.add("initial " + member.id() + " " + member.host() + " " + member.port() + " " + member.role() + " "
                     + member.priority());
         }
-        AtomicFiles.write(path.resolve(MEMBER), (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8));
-        Durable.syncFolder(path.getParent());
+        return String.join("\n", lines) + "\n";
+    }
+
+    /// Restores a damaged file `member` from the [LastState].
+    void mendIdentity() throws IOException {
+        Path file = path.resolve(MEMBER);
+        Optional<byte[]> noted =
+                LastState.read(current()).map(last -> last.member().getBytes(StandardCharsets.UTF_8));
+        if (noted.isPresent()
+                && (Files.notExists(file) || !Arrays.equals(noted.get(), Files.readAllBytes(file)))
+                && !Recovery.isRenewing(this)) {
+            AtomicFiles.write(file, noted.get());
+            DamageLog.repaired(file, "It was written anew.");
+        }
+    }
+
+    /// Notes for good that the log has lost entries. A later snapshot could hide that.
+    void distrust(String damage) throws IOException {
+        AtomicFiles.write(current().resolve(DISTRUSTED), damage.getBytes(StandardCharsets.UTF_8));
+    }
+
+    void requireTrusted() throws IOException {
+        Path file = current().resolve(DISTRUSTED);
+        if (Files.exists(file)) {
+            throw new DamagedReplicaException(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+        }
     }
 
     /// Makes Ratis' own files for a member that has not voted. Durable on return.
@@ -130,6 +165,7 @@ public record GroupFolder(Path path, RaftGroupId id) {
 
     /// Durable on return. An abandoned snapshot may still write its files for a moment, so this retries.
     void delete() throws IOException {
+        Files.deleteIfExists(current().resolve(LastState.FILE)); // or half a folder would count as damaged
         for (int attempt = 1; Files.exists(path); attempt++) {
             try {
                 Durable.deleteTree(path);
@@ -141,19 +177,5 @@ public record GroupFolder(Path path, RaftGroupId id) {
             }
         }
         Durable.syncFolder(path.getParent());
-    }
-
-    /// Renames the folder to `<group>.quarantined-<n>`, with the lowest free n.
-    ///
-    /// @return its new name
-    Path setAside() throws IOException {
-        for (int n = 1; ; n++) {
-            Path target = path.resolveSibling(path.getFileName() + ".quarantined-" + n);
-            if (!Files.exists(target)) {
-                Files.move(path, target);
-                Durable.syncFolder(path.getParent());
-                return target;
-            }
-        }
     }
 }

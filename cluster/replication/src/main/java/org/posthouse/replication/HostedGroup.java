@@ -8,12 +8,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
-import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.posthouse.replication.ReplicationException.Kind;
+import org.posthouse.replication.damage.GroupScrubber;
+import org.posthouse.replication.damage.StateNotes;
 import org.posthouse.replication.health.DiskCheck;
 import org.posthouse.replication.health.GroupProgress;
 import org.posthouse.replication.health.RunQueue;
@@ -107,7 +106,7 @@ public final class HostedGroup implements GroupMember, GroupMachine.Events {
 
     /// Starts a member from its folder.
     ///
-    /// @throws LogInspector.Damaged if the folder cannot be used
+    /// @throws DamagedReplicaException if the folder cannot be used
     void startFromFolder() throws IOException {
         lock.lock();
         try {
@@ -126,18 +125,7 @@ public final class HostedGroup implements GroupMember, GroupMachine.Events {
 
     private void start() throws IOException {
         GroupMachine machine = new GroupMachine(group, self(), replica, snapshots, listener, progress, this);
-        RaftProperties properties = RatisProperties.ofGroup(settings.limits(), folder.path());
-        RaftServer server = RaftServer.newBuilder()
-                .setServerId(RaftIds.peer(self()))
-                .setGroup(RaftGroup.valueOf(folder.id(), RaftIds.peers(identity.initial())))
-                .setOption(StartupOption.RECOVER)
-                .setStateMachineRegistry(_ -> {
-                    RatisProperties.beforeGroup(properties, settings.limits());
-                    return machine;
-                })
-                .setProperties(properties)
-                .setParameters(rpc.parameters())
-                .build();
+        RaftServer server = GroupServer.build(folder, identity, machine, settings.limits(), rpc);
         if (keeper == null) {
             keeper = replica.keepsState()
                     ? new SnapshotKeeper(group, folder, snapshots, replica, settings, retention)
@@ -162,7 +150,11 @@ public final class HostedGroup implements GroupMember, GroupMachine.Events {
                     () -> snapshots.given() || retention.held(),
                     settings.limits());
             Succession succession = new Succession(group, self(), server, division, membership, settings.limits());
-            running = new GroupServer(server, division, machine, proposer, membership, succession);
+            String member = GroupFolder.text(identity, GroupFolder.State.MADE);
+            var notes = new StateNotes(folder.current(), member, division, snapshots, replica);
+            var scrubber = new GroupScrubber(
+                    folder.current(), division.getRaftLog(), snapshots, replica, notes, why -> restart(machine, why));
+            running = new GroupServer(server, division, machine, proposer, membership, succession, notes, scrubber);
             share.heard().onShorter(succession::succeedSilent);
         } catch (IOException | RuntimeException e) {
             machine.expectClose();
@@ -178,6 +170,7 @@ public final class HostedGroup implements GroupMember, GroupMachine.Events {
         if (stopping != null) {
             stopping.machine().expectClose();
             rpc.unregister(folder.id(), stopping.server());
+            stopping.notes().end();
             logWriter.close(stopping.server(), stopping.division());
             stopping.machine().detach();
         }
@@ -258,7 +251,7 @@ public final class HostedGroup implements GroupMember, GroupMachine.Events {
             failure = null;
         } catch (IOException | RuntimeException e) {
             Optional<String> refusal =
-                    e instanceof LogInspector.Damaged ? Optional.empty() : DiskCheck.refusal(folder.path());
+                    e instanceof DamagedReplicaException ? Optional.empty() : DiskCheck.refusal(folder.path());
             if (refusal.isEmpty()) {
                 background("fail", () -> fail("restart failed (" + reason + "): " + e.getMessage(), e));
                 return;
@@ -392,14 +385,19 @@ public final class HostedGroup implements GroupMember, GroupMachine.Events {
 
     // ---- looked after by the host
 
+    Optional<GroupServer> server() {
+        return Optional.ofNullable(running);
+    }
+
     Optional<StartingMember> starting() {
-        return Optional.ofNullable(running).map(now -> new StartingMember(now, stuck));
+        return server().map(now -> new StartingMember(now, stuck));
     }
 
     void tick() {
         Keeper now = keeper;
         if (now != null && !closed) {
             now.tick();
+            server().ifPresent(server -> server.notes().tick());
         }
     }
 
@@ -410,6 +408,7 @@ public final class HostedGroup implements GroupMember, GroupMachine.Events {
             return;
         }
         now.tidy();
+        leading.scrubber().tick(followers());
         stuck.restartDue(leading.division(), self(), settings.limits().electionMax())
                 .ifPresent(how -> restart(leading.machine(), how));
         leading.succession().keepConnected();

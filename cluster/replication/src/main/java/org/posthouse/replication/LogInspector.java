@@ -3,6 +3,7 @@ package org.posthouse.replication;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -19,6 +20,7 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.posthouse.replication.damage.LastState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,9 +31,9 @@ import org.slf4j.LoggerFactory;
 /// garbage. Nothing there was acknowledged, so it is cut. Entries are written over zeroes, and their sectors reach the
 /// disk in any order, so valid entries may follow the tear: but only behind a sector that is still zero, no more than
 /// one flush writes, and no record that the torn entry was committed. Anything else was on disk once, may have been
-/// acknowledged, and makes the group's folder unusable: [Damaged].
+/// acknowledged, and is damage, which [GroupStartup] repairs if it can. So is a log that ends before its [LastState].
 ///
-/// That errs in two ways. A follower that was sent an entry and its commit record at once is set aside for a mere tear,
+/// That errs in two ways. A follower that was sent an entry and its commit record at once is given up for a mere tear,
 /// and filled from the majority that has the entry. And zeroes in a damaged entry are taken for a tear until its record
 /// follows ([CommitRecords]).
 ///
@@ -47,21 +49,14 @@ public final class LogInspector {
     static final int UNFORCED_ENTRIES_MAX = 128;
 
     private static final int SECTOR_BYTES = 512;
+    private static final int BLOCK_BYTES = 4 << 10;
+    private static final int READ_BYTES = 256 << 10;
     private static final Logger LOG = LoggerFactory.getLogger(LogInspector.class);
     private static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.US_ASCII);
     private static final Pattern FILE = Pattern.compile("log_(?:inprogress_(\\d+)|(\\d+)-(\\d+))");
     private static final int CHECKSUM_BYTES = 4;
     /// First byte of every entry's protobuf: field 1, the term.
     private static final byte FIRST_TAG = 0x08;
-
-    /// The log or the files beside it cannot be trusted.
-    static final class Damaged extends IOException {
-        private static final long serialVersionUID = 1;
-
-        Damaged(String message) {
-            super(message);
-        }
-    }
 
     /// What is on disk.
     ///
@@ -84,8 +79,8 @@ public final class LogInspector {
     }
 
     /// One decoded entry and where it ends.
-    private record Entry(LogEntryProto proto, int end) {
-        long index() {
+    public record Entry(LogEntryProto proto, int end) {
+        public long index() {
             return proto.getIndex();
         }
     }
@@ -96,7 +91,7 @@ public final class LogInspector {
     ///
     /// @param current Ratis' folder of the group
     /// @param snapshot position of the newest whole snapshot, [Position#START] for none
-    /// @throws Damaged if entries are missing or bad
+    /// @throws DamagedReplicaException if entries are missing or bad
     /// @throws IOException if the disk takes nothing at present
     static Findings inspect(Path current, Position snapshot) throws IOException {
         return inspect(current, snapshot, true, _ -> {});
@@ -111,17 +106,18 @@ public final class LogInspector {
 
     private static Findings inspect(Path current, Position snapshot, boolean mend, Consumer<LogEntryProto> each)
             throws IOException {
-        Seen seen = new Seen(snapshot.term());
+        RaftMeta.Seen seen = new RaftMeta.Seen(snapshot);
+        long committed = LastState.committed(current);
         long first = -1;
         long last = -1;
         long cut = 0;
         Optional<Tail> tail = Optional.empty();
         for (Segment segment : segments(current)) {
             if (last >= 0 && segment.first() != last + 1) {
-                throw new Damaged("log entries " + (last + 1) + " to " + (segment.first() - 1) + " are missing before "
-                        + segment.path());
+                throw new DamagedReplicaException("log entries " + (last + 1) + " to " + (segment.first() - 1)
+                        + " are missing before " + segment.path());
             }
-            byte[] bytes = Files.readAllBytes(segment.path());
+            byte[] bytes = read(segment.path());
             int valid = HEADER.length;
             long next = segment.first();
             if (startsWithHeader(bytes)) {
@@ -138,6 +134,7 @@ public final class LogInspector {
                 valid = 0;
             }
             if (segment.open()) {
+                requireEnd(segment.path(), next - 1, committed);
                 cut += cutTail(segment, bytes, valid, next, mend);
                 if (mend && valid >= HEADER.length) {
                     Durable.writeAgain(segment.path(), ByteBuffer.wrap(bytes, 0, valid));
@@ -146,7 +143,8 @@ public final class LogInspector {
                         ? Optional.empty()
                         : Optional.of(new Tail(segment.path(), segment.first(), valid));
             } else if (next - 1 != segment.last()) {
-                throw new Damaged("entry " + next + " in " + segment.path() + " is damaged at byte " + valid);
+                throw new DamagedReplicaException(
+                        "entry " + next + " in " + segment.path() + " is damaged at byte " + valid);
             }
             if (next > segment.first()) {
                 first = first < 0 ? segment.first() : first;
@@ -154,37 +152,43 @@ public final class LogInspector {
             }
         }
         if (first > snapshot.index() + 1) {
-            throw new Damaged("log entries " + (snapshot.index() + 1) + " to " + (first - 1)
+            throw new DamagedReplicaException("log entries " + (snapshot.index() + 1) + " to " + (first - 1)
                     + " are missing between the snapshot and the log in " + current);
         }
-        RaftMeta.check(current, seen.term, seen.committed(), snapshot.index() < 0, mend);
+        requireEnd(current, last < 0 ? snapshot.index() : last, committed);
+        RaftMeta.check(current, seen, mend);
         return new Findings(first, last, cut, tail);
     }
 
-    /// What entries told on the way.
-    private static final class Seen {
-        private final List<LogEntryProto> configurations = new ArrayList<>();
-        private long term;
-        private long commit = -1;
-
-        Seen(long term) {
-            this.term = Math.max(0, term);
+    /// A tear takes nothing that was committed.
+    private static void requireEnd(Path where, long last, long committed) throws DamagedReplicaException {
+        if (last < committed) {
+            throw new DamagedReplicaException("entry " + (last + 1) + " in " + where + " is damaged or missing");
         }
+    }
 
-        void take(LogEntryProto entry) {
-            term = Math.max(term, entry.getTerm());
-            if (entry.hasMetadataEntry()) {
-                commit = Math.max(commit, entry.getMetadataEntry().getCommitIndex());
-            } else if (entry.hasConfigurationEntry()) {
-                configurations.add(entry);
+    /// All log files, oldest first.
+    public static List<Path> files(Path current) throws IOException {
+        return segments(current).stream().map(Segment::path).toList();
+    }
+
+    /// A log file's bytes. The blocks that the disk cannot read are zeroes.
+    public static byte[] read(Path file) throws IOException {
+        try (FileChannel channel = FileChannel.open(file)) {
+            byte[] bytes = new byte[Math.toIntExact(channel.size())];
+            int step = READ_BYTES;
+            for (int at = 0, count = 0; at < bytes.length && count >= 0; at += count) {
+                try {
+                    count = channel.read(ByteBuffer.wrap(bytes, at, Math.min(step, bytes.length - at)), at);
+                } catch (ClosedChannelException e) {
+                    throw e;
+                } catch (IOException e) {
+                    LOG.debug("Cannot read {} at {}", file, at, e);
+                    count = step == BLOCK_BYTES ? step : 0;
+                    step = BLOCK_BYTES;
+                }
             }
-        }
-
-        /// The newest configuration that is certainly committed.
-        Optional<LogEntryProto> committed() {
-            return configurations.reversed().stream()
-                    .filter(entry -> entry.getIndex() <= commit)
-                    .findFirst();
+            return bytes;
         }
     }
 
@@ -208,7 +212,7 @@ public final class LogInspector {
     }
 
     /// Entries as a log file holds them, behind its header.
-    static byte[] encode(List<LogEntryProto> entries) throws IOException {
+    public static byte[] encode(List<LogEntryProto> entries) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         for (LogEntryProto entry : entries) {
             ByteArrayOutputStream one = new ByteArrayOutputStream();
@@ -224,7 +228,7 @@ public final class LogInspector {
     }
 
     /// What a log file begins with.
-    static byte[] header() {
+    public static byte[] header() {
         return HEADER.clone();
     }
 
@@ -277,7 +281,8 @@ public final class LogInspector {
     }
 
     /// @param next index of the entry that is not whole
-    private static void requireTorn(Segment segment, byte[] bytes, int valid, long next) throws Damaged {
+    private static void requireTorn(Segment segment, byte[] bytes, int valid, long next)
+            throws DamagedReplicaException {
         boolean unwritten = false;
         for (int at = valid; at < bytes.length; at++) {
             Entry entry = decode(bytes, at);
@@ -289,8 +294,8 @@ public final class LogInspector {
             boolean committed = entry.proto().hasMetadataEntry()
                     && entry.proto().getMetadataEntry().getCommitIndex() >= next;
             if (!unwritten || committed || entry.index() - next >= UNFORCED_ENTRIES_MAX) {
-                throw new Damaged("entry " + next + " in " + segment.path() + " is damaged at byte " + valid
-                        + ", yet entry " + entry.index() + " after it is intact");
+                throw new DamagedReplicaException("entry " + next + " in " + segment.path() + " is damaged at byte "
+                        + valid + ", yet entry " + entry.index() + " after it is intact");
             }
         }
     }
@@ -311,7 +316,7 @@ public final class LogInspector {
     }
 
     /// The entry at an offset, or null if there is none that is whole.
-    private static Entry decode(byte[] bytes, int at) {
+    public static Entry decode(byte[] bytes, int at) {
         long length = 0;
         int position = at;
         for (int shift = 0; ; shift += 7) {

@@ -2,17 +2,23 @@ package org.posthouse.replication;
 
 import java.io.IOException;
 import java.io.StringWriter;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.posthouse.replication.damage.LastState;
 import org.posthouse.wire.AtomicFiles;
+import org.posthouse.wire.damage.DamageLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,45 +40,121 @@ public final class RaftMeta {
 
     private RaftMeta() {}
 
-    /// Looks whether the files can be read.
+    /// What a log's entries say of terms and configurations.
+    static final class Seen {
+        private final List<LogEntryProto> configurations = new ArrayList<>();
+        private final boolean wholeLog;
+        private long term;
+        private long commit;
+
+        Seen(Position snapshot) {
+            wholeLog = snapshot.index() < 0;
+            term = Math.max(0, snapshot.term());
+            commit = snapshot.index();
+        }
+
+        void take(LogEntryProto entry) {
+            term = Math.max(term, entry.getTerm());
+            if (entry.hasMetadataEntry()) {
+                commit = Math.max(commit, entry.getMetadataEntry().getCommitIndex());
+            } else if (entry.hasConfigurationEntry()) {
+                configurations.add(entry);
+            }
+        }
+
+        /// The newest configuration that is certainly committed.
+        Optional<LogEntryProto> committed() {
+            return newest(configurations.stream().filter(entry -> entry.getIndex() <= commit));
+        }
+    }
+
+    /// Checks both files against the log and the [LastState].
     ///
-    /// @param term of the last entry in log or snapshot
-    /// @param committed the newest configuration in the log that is known to be committed
-    /// @param wholeLog whether no entry has been purged
-    /// @param mend whether to make again what cannot be read
-    /// @throws LogInspector.Damaged if that is not possible
-    static void check(Path current, long term, Optional<LogEntryProto> committed, boolean wholeLog, boolean mend)
-            throws IOException {
-        Path vote = current.resolve(VOTE);
-        if (Files.notExists(vote)) {
-            throw new LogInspector.Damaged(vote + ", which holds this member's vote, is missing");
+    /// @param mend whether to make again what is wrong
+    /// @throws DamagedReplicaException if that is not possible
+    static void check(Path current, Seen log, boolean mend) throws IOException {
+        Optional<LastState> last = LastState.read(current);
+        if (Files.notExists(current.resolve(VOTE)) && last.isEmpty()) {
+            throw new DamagedReplicaException(current.resolve(VOTE) + ", which holds this member's vote, is missing");
         }
-        if (term(current).isEmpty() && mend) {
+        if (mend) {
+            mendVote(current.resolve(VOTE), log.term, last);
+        }
+        checkConfiguration(current, log, last.flatMap(LastState::configuration), mend);
+    }
+
+    private static void mendVote(Path file, long logTerm, Optional<LastState> last) throws IOException {
+        Optional<Vote> vote =
+                readVote(file).filter(found -> last.map(found::follows).orElse(true));
+        if (vote.isPresent()) {
+            // Ratis may have failed to force it, and a second force alone would bring nothing to disk.
+            Durable.writeAgain(file, ByteBuffer.wrap(Files.readAllBytes(file)));
+        } else {
             // In none of the terms up to this one it can have voted already.
-            LOG.warn("{} is incomplete (disk full?); this member continues in a later term", vote);
-            AtomicFiles.write(vote, vote(term + TERMS_MORE));
+            long term = Math.max(logTerm, last.map(LastState::term).orElse(0L)) + TERMS_MORE;
+            replace(file, vote(term), "This member continues in a later term.");
         }
-        Path configuration = current.resolve(CONFIGURATION);
+    }
+
+    private static void checkConfiguration(Path current, Seen log, Optional<LogEntryProto> noted, boolean mend)
+            throws IOException {
+        Path file = current.resolve(CONFIGURATION);
         Path group = current.getParent().getParent();
-        Optional<LogEntryProto> intact = read(configuration);
+        Optional<LogEntryProto> intact = read(file)
+                .filter(found -> noted.isEmpty() || follows(found, noted.get()) || log.configurations.contains(found));
         if (intact.isPresent() && mend) {
             save(group, intact.get());
-        } else if (intact.isEmpty() && Files.exists(configuration)) {
-            Optional<LogEntryProto> saved = read(group.resolve(SAVED));
-            if (committed.isEmpty() && saved.isEmpty() && wholeLog) {
-                if (mend) {
-                    Files.delete(configuration); // Ratis finds all configurations in the log.
-                }
-                return;
+        } else if (intact.isEmpty() && (Files.exists(file) || noted.isPresent())) {
+            Optional<LogEntryProto> known = newest(Stream.of(noted, log.committed(), read(group.resolve(SAVED)))
+                    .flatMap(Optional::stream));
+            if (known.isEmpty() && !log.wholeLog) {
+                throw new DamagedReplicaException(file + " holds no configuration, nor does the log");
+            } else if (mend && known.isEmpty()) {
+                Files.delete(file); // Ratis finds all configurations in the log.
+            } else if (mend) {
+                replace(file, known.get().toByteArray(), "It was written anew.");
             }
-            LogEntryProto known = Stream.concat(committed.stream(), saved.stream())
-                    .max(Comparator.comparingLong(LogEntryProto::getIndex))
-                    .orElseThrow(() ->
-                            new LogInspector.Damaged(configuration + " holds no configuration, nor does the log"));
-            if (mend) {
-                LOG.warn("{} is incomplete; recreating it", configuration);
-                AtomicFiles.write(configuration, known.toByteArray());
-            }
+        }
+    }
+
+    /// A later configuration differs in more than its index, and a flipped bit changes only one of the two.
+    private static boolean follows(LogEntryProto found, LogEntryProto noted) {
+        boolean sameContent =
+                found.toBuilder().setIndex(noted.getIndex()).build().equals(noted);
+        return sameContent ? found.getIndex() == noted.getIndex() : found.getIndex() > noted.getIndex();
+    }
+
+    private static Optional<LogEntryProto> newest(Stream<LogEntryProto> configurations) {
+        return configurations.max(Comparator.comparingLong(LogEntryProto::getIndex));
+    }
+
+    private static void replace(Path file, byte[] content, String outcome) throws IOException {
+        boolean emptied = Files.exists(file) && Files.size(file) == 0;
+        AtomicFiles.write(file, content);
+        if (emptied) {
+            LOG.warn("{} is incomplete (disk full?). {}", file, outcome);
+        } else {
+            DamageLog.repaired(file, outcome);
+        }
+    }
+
+    /// Whether this member is the only voter, by the newest configuration here.
+    static boolean alone(Path current, Seen log, MemberId self) throws IOException {
+        return newest(Stream.concat(log.configurations.stream(), configuration(current).stream()))
+                .map(LogEntryProto::getConfigurationEntry)
+                .filter(last -> last.getOldPeersCount() == 0 && last.getPeersCount() == 1)
+                .filter(last ->
+                        last.getPeers(0).getId().equals(RaftIds.peer(self).toByteString()))
+                .isPresent();
+    }
+
+    /// Copies both files, once they are checked, to the folder of a log that lacks the entries up to the snapshot.
+    static void copy(Path current, Seen log, Path to) throws IOException {
+        AtomicFiles.write(to.resolve(VOTE), Files.readAllBytes(current.resolve(VOTE)));
+        Optional<LogEntryProto> known =
+                newest(Stream.concat(log.committed().stream(), configuration(current).stream()));
+        if (known.isPresent()) {
+            AtomicFiles.write(to.resolve(CONFIGURATION), known.get().toByteArray());
         }
     }
 
@@ -90,21 +172,34 @@ public final class RaftMeta {
         }
     }
 
+    private record Vote(long term, String votedFor) {
+        boolean follows(LastState last) {
+            return term > last.term()
+                    || (term == last.term()
+                            && (last.votedFor().isEmpty() || last.votedFor().equals(votedFor)));
+        }
+    }
+
     /// This member's term; empty if it cannot be read.
     static OptionalLong term(Path current) throws IOException {
+        return readVote(current.resolve(VOTE)).stream().mapToLong(Vote::term).findFirst();
+    }
+
+    private static Optional<Vote> readVote(Path file) throws IOException {
         Properties properties = new Properties();
-        try (var in = Files.newInputStream(current.resolve(VOTE))) {
+        try (var in = Files.newInputStream(file)) {
             properties.load(in);
-            long term = Long.parseLong(properties.getProperty("term", "-"));
-            return term < 0 ? OptionalLong.empty() : OptionalLong.of(term);
-        } catch (IllegalArgumentException e) {
-            LOG.debug("{} cannot be read", current.resolve(VOTE), e);
-            return OptionalLong.empty();
+            return Optional.of(new Vote(
+                            Long.parseLong(properties.getProperty("term", "-")), properties.getProperty("votedFor")))
+                    .filter(vote -> vote.term() >= 0 && vote.votedFor() != null);
+        } catch (IllegalArgumentException | NoSuchFileException e) {
+            LOG.debug("{} cannot be read", file, e);
+            return Optional.empty();
         }
     }
 
     /// The last configuration applied; empty if there is none that can be read.
-    static Optional<LogEntryProto> configuration(Path current) throws IOException {
+    public static Optional<LogEntryProto> configuration(Path current) throws IOException {
         Optional<LogEntryProto> intact = read(current.resolve(CONFIGURATION));
         return intact.isPresent() ? intact : read(current.getParent().resolveSibling(SAVED));
     }

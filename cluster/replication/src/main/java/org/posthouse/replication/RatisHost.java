@@ -183,29 +183,18 @@ public final class RatisHost implements ReplicationHost {
     @Override
     public GroupMember reopen(GroupName group, ReplicatedState replica, GroupListener listener) throws IOException {
         GroupFolder folder = folder(group);
+        folder.mendIdentity();
         if (folder.state() == GroupFolder.State.ABSENT) {
             throw new IOException("group " + group + " has no folder here: " + folder.path());
         }
         requireMemory(group);
-        Recovery.finishRenewal(folder);
-        try {
-            return reopen(group, folder, replica, listener);
-        } catch (LogInspector.Damaged e) {
-            MemberId self = folder.identity().self();
-            Path aside = folder.setAside();
-            throw new QuarantineException(
-                    "group " + group + " is damaged here (" + e.getMessage() + "); its folder is now " + aside
-                            + "; the group has to be joined again as "
-                            + self.node() + "."
-                            + (self.incarnation() + 1),
-                    aside,
-                    e);
-        }
+        return reopen(group, folder, replica, listener);
     }
 
-    /// @throws LogInspector.Damaged if the folder cannot be used
+    /// @throws DamagedReplicaException if the folder cannot be used
     private GroupMember reopen(GroupName group, GroupFolder folder, ReplicatedState replica, GroupListener listener)
             throws IOException {
+        Recovery.finishRenewal(folder);
         GroupFolder.Identity identity = folder.identity();
         HostedGroup hosted = claim(group, folder, identity, replica, listener);
         try {
@@ -243,7 +232,7 @@ public final class RatisHost implements ReplicationHost {
         }
         try {
             return reopen(group, folder, replica, listener);
-        } catch (LogInspector.Damaged e) {
+        } catch (DamagedReplicaException e) {
             throw new IOException("group " + group + " is damaged in " + path + ": " + e.getMessage(), e);
         }
     }

@@ -1,6 +1,5 @@
 package org.posthouse.replication;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -11,17 +10,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import org.posthouse.replication.damage.IntactEntries;
+import org.posthouse.replication.damage.LastState;
+import org.posthouse.replication.damage.NewLog;
 import org.posthouse.replication.snapshot.Manifest;
+import org.posthouse.replication.snapshot.Snapshots;
 import org.posthouse.wire.AtomicFiles;
 
 /// Makes one replica of each group that lies in a stopped process' folder the only member of a *new* group, for when
@@ -64,7 +69,12 @@ public final class Recovery {
             List<Member> members,
             Position last,
             long committed,
-            Optional<Snapshot> snapshot) {}
+            Optional<Snapshot> snapshot) {
+        /// The index that the first of a caller's entries gets in a recovery, behind the new configuration.
+        public long firstAdded() {
+            return last.index() + 2;
+        }
+    }
 
     /// A whole snapshot on disk.
     public record Snapshot(Position position, Path folder) {}
@@ -104,6 +114,59 @@ public final class Recovery {
     /// @param reader is given the replica's entries that are still in the log, also those before the snapshot
     /// @throws IOException if there is none, or it is damaged
     public Found look(GroupName name, Reader reader) throws IOException {
+        return look(name, reader, false);
+    }
+
+    /// The same, but a damaged log counts as ending before its first gap behind the newest snapshot.
+    public Found lookUpToDamage(GroupName name, Reader reader) throws IOException {
+        return look(name, reader, damage(name).isPresent());
+    }
+
+    /// What is wrong with a group's log, if there is one and it is damaged.
+    public Optional<String> damage(GroupName name) throws IOException {
+        try {
+            if (Files.exists(group(name, cluster).current())) {
+                look(name, (_, _) -> {});
+            }
+            return Optional.empty();
+        } catch (DamagedReplicaException e) {
+            return Optional.of(e.getMessage());
+        }
+    }
+
+    /// Takes a snapshot of the replica of a damaged log, so that a recovery loses nothing that it has applied.
+    ///
+    /// @param replica not open yet; it is closed afterwards
+    public void secure(GroupName name, ReplicatedState replica) throws IOException {
+        GroupFolder group = group(name, cluster);
+        try (replica;
+                Snapshots snapshots = Snapshots.open(name, group.snapshots(), Duration.ZERO)) {
+            group.distrust(damage(name).orElseThrow());
+            new GroupStartup(name, group, snapshots, replica).secure();
+        }
+    }
+
+    /// Reads the intact entries behind the end that [#lookUpToDamage] has found.
+    ///
+    /// @return how many others are known to have been there, Raft's own among them
+    public long readBehind(Found found, Reader reader) throws IOException {
+        Path current = group(found.group(), cluster).current();
+        IntactEntries intact = IntactEntries.in(current);
+        long[] unread = {
+            Math.max(intact.last(), LastState.committed(current)) - found.last().index()
+        };
+        intact.read(found.last().index(), Long.MAX_VALUE, entry -> {
+            unread[0]--;
+            if (entry.hasStateMachineLogEntry()) {
+                reader.entry(
+                        new Position(entry.getTerm(), entry.getIndex()),
+                        entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
+            }
+        });
+        return Math.max(0, unread[0]);
+    }
+
+    private Found look(GroupName name, Reader reader, boolean damaged) throws IOException {
         GroupFolder group = group(name, cluster);
         if (group.state() != GroupFolder.State.MADE) {
             throw new IOException("group " + name + " has no replica in " + folder);
@@ -117,7 +180,7 @@ public final class Recovery {
         RaftMeta.configuration(group.current()).ifPresent(configuration::set);
         Position[] last = {snapshot.map(Snapshot::position).orElse(Position.START)};
         long[] committed = {last[0].index()};
-        LogInspector.look(group.current(), last[0], entry -> {
+        Consumer<LogEntryProto> each = entry -> {
             Position position = new Position(entry.getTerm(), entry.getIndex());
             if (position.index() > last[0].index()) {
                 last[0] = position;
@@ -131,7 +194,14 @@ public final class Recovery {
                     && (configuration.get() == null || configuration.get().getIndex() <= entry.getIndex())) {
                 configuration.set(entry);
             }
-        });
+        };
+        if (damaged) {
+            IntactEntries intact = IntactEntries.in(group.current());
+            intact.read(-1, intact.reach(last[0].index()), each::accept);
+        } else {
+            group.requireTrusted();
+            LogInspector.look(group.current(), last[0], each);
+        }
         GroupFolder.Identity identity = group.identity();
         List<Member> members = configuration.get() == null
                 ? identity.initial()
@@ -148,7 +218,12 @@ public final class Recovery {
         }
         try (DirectoryStream<Path> found = Files.newDirectoryStream(snapshots, "[0-9]*")) {
             for (Path each : found) {
-                Position position = Manifest.read(each).position();
+                Position position;
+                try {
+                    position = Manifest.read(each).position();
+                } catch (DamagedReplicaException _) {
+                    continue; // The log shows whether it is missed.
+                }
                 if (newest.isEmpty() || position.compareTo(newest.get().position()) > 0) {
                     newest = Optional.of(new Snapshot(position, each));
                 }
@@ -185,10 +260,10 @@ public final class Recovery {
     /// @param successor id of the new cluster
     /// @param self the member here, as a voter, at its address
     /// @param entries to be applied before anything else, at positions right behind what is in the log
-    /// @throws IOException if the replica is damaged or in use, or cannot be copied
+    /// @throws IOException if the replica is in use, or cannot be copied
     public void prepare(GroupName name, UUID successor, Member self, List<byte[]> entries) throws IOException {
         requireStopped(name);
-        Found found = look(name, (_, _) -> {});
+        Found found = lookUpToDamage(name, (_, _) -> {});
         if (!found.self().equals(self.id())) {
             throw new IOException(
                     "the replica of " + name + " in " + folder + " is " + found.self() + ", not " + self.id());
@@ -203,11 +278,36 @@ public final class Recovery {
         finishRenewal(group);
         requireStopped(name);
         Path unfinished = group.path().resolve(PREPARED + "unfinished");
-        write(look(name, (_, _) -> {}), unfinished, self, entries);
+        write(lookUpToDamage(name, (_, _) -> {}), unfinished, self, entries);
         Durable.deleteTree(renewed(group, self.id()));
         AtomicFiles.rename(unfinished, renewed(group, self.id()));
         group.write(new GroupFolder.Identity(self.id(), List.of()), GroupFolder.State.MADE);
         finishRenewal(group);
+    }
+
+    /// Fills an empty folder with Ratis' files.
+    @FunctionalInterface
+    interface LogMaker {
+        void write(Path current) throws IOException;
+    }
+
+    /// Replaces a member's log by an equivalent one, whole or not at all.
+    static void replaceLog(GroupFolder group, LogMaker maker) throws IOException {
+        Path unfinished = group.path().resolve(PREPARED + "unfinished");
+        Durable.deleteTree(unfinished);
+        maker.write(Files.createDirectories(unfinished.resolve("current")));
+        Durable.syncFolders(unfinished);
+        AtomicFiles.rename(unfinished, renewed(group, group.identity().self()));
+        Durable.syncFolder(group.path());
+        Durable.deleteTree(group.raft());
+        finishRenewal(group);
+    }
+
+    /// Whether the file `member` may be ahead of Ratis' files.
+    static boolean isRenewing(GroupFolder group) throws IOException {
+        try (DirectoryStream<Path> found = Files.newDirectoryStream(group.path(), PREPARED + "*.*")) {
+            return found.iterator().hasNext();
+        }
     }
 
     /// Puts the files of a [#renew] in place, once the file `member` has its id. A crash may have come in between.
@@ -233,29 +333,29 @@ public final class Recovery {
         GroupFolder old = group(found.group(), cluster);
         Durable.deleteTree(prepared);
         Path current = Files.createDirectories(prepared.resolve("current"));
-        LogInspector.Findings log = LogInspector.inspect(
-                old.current(), found.snapshot().map(Snapshot::position).orElse(Position.START));
+        Position snapshot = found.snapshot().map(Snapshot::position).orElse(Position.START);
+        Optional<LogInspector.Findings> whole = damage(found.group()).isPresent()
+                ? Optional.empty()
+                : Optional.of(LogInspector.inspect(old.current(), snapshot));
         long term = 1
                 + Math.max(RaftMeta.term(old.current()).orElse(0), found.last().term());
         List<LogEntryProto> added = added(self, entries, term, found.last().index() + 1);
 
-        ByteArrayOutputStream tail = new ByteArrayOutputStream();
-        tail.write(LogInspector.header());
-        long first = found.last().index() + 1;
+        long last = found.last().index();
+        long linked = snapshot.index();
         // A log that ends before the snapshot has a gap behind it; Ratis would drop it too.
-        if (log.last() == found.last().index() && log.last() >= 0) {
+        if (whole.isPresent() && whole.get().last() == last && last >= 0) {
             for (Path closed : LogInspector.closedFiles(old.current())) {
                 Files.createLink(current.resolve(closed.getFileName()), closed);
             }
-            if (log.tail().isPresent()) {
-                LogInspector.Tail written = log.tail().get();
-                byte[] bytes = Files.readAllBytes(written.path());
-                tail.write(bytes, LogInspector.header().length, written.end() - LogInspector.header().length);
-                first = written.first();
-            }
+            linked = whole.get().tail().map(tail -> tail.first() - 1).orElse(last);
         }
-        tail.write(LogInspector.encode(added));
-        AtomicFiles.write(current.resolve("log_inprogress_" + first), tail.toByteArray());
+        NewLog log = new NewLog(current);
+        IntactEntries.in(old.current()).read(linked, last, log);
+        for (LogEntryProto entry : added) {
+            log.take(entry);
+        }
+        log.finish();
         RaftMeta.write(current, term, added.getFirst());
         Durable.syncFolders(prepared);
         Durable.syncFolder(prepared.getParent());

@@ -23,6 +23,23 @@ public interface ReplicatedState extends AutoCloseable {
     /// @return the position up to which the state has applied the log
     Position open() throws IOException;
 
+    /// The same while the log is damaged, so that the state could not be rebuilt: it gives nothing up.
+    ///
+    /// @throws DamagedReplicaException if the live state cannot be trusted
+    default Position openAsItIs() throws IOException {
+        return open();
+    }
+
+    /// Whether the state has no files of its own, so that snapshot and log are its only copy on this node.
+    default boolean inMemory() {
+        return false;
+    }
+
+    /// Whether the state itself finds damage in a file of a snapshot, so that the host need not read it. Any thread.
+    default boolean checksItself(Path snapshot, String file) {
+        return false;
+    }
+
     /// Applies one committed entry: deterministic, no clock, no random number. A throw stops the group here.
     ///
     /// @param position of the entry; never at or below one applied before

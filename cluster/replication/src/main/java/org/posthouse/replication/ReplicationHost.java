@@ -24,10 +24,9 @@ public interface ReplicationHost extends AutoCloseable {
             throws IOException;
 
     /// Opens a membership that is in its folder already: after a start, a crash included. A torn tail of the log
-    /// that nothing valid follows is cut; other damage quarantines this one group: the folder is renamed and the
-    /// exception says what to do.
+    /// that nothing valid follows is cut, and other damage is repaired if that loses nothing.
     ///
-    /// @throws QuarantineException if the group's folder is damaged
+    /// @throws DamagedReplicaException if it is not
     /// @throws IOException if the folder is empty or cannot be read
     GroupMember reopen(GroupName group, ReplicatedState replica, GroupListener listener) throws IOException;
 
@@ -40,7 +39,7 @@ public interface ReplicationHost extends AutoCloseable {
     ///
     /// @param folder of the group; its parent exists
     /// @param id what the group is named after on disk: the same for as long as the folder lives
-    /// @throws IOException if the folder is damaged, which changes nothing, or cannot be used
+    /// @throws IOException if the folder is damaged beyond repair, or cannot be used
     GroupMember openAlone(GroupName group, Path folder, UUID id, ReplicatedState replica, GroupListener listener)
             throws IOException;
 

@@ -9,7 +9,7 @@
 /// 2. [HostedGroup]: one group from its folder to its Ratis server.
 /// 3. [GroupMachine]: what happens to an entry, and what Ratis leaves to us.
 /// 4. [SharedRpc]: one port for all groups. [Proposer], [GroupCommit]: the way in. [Membership]: who is in.
-/// 5. [SnapshotKeeper], [Snapshots], [SnapshotFetch]: snapshots. [LogInspector], [RaftMeta]: damage. [LeaderWatchdog]:
+/// 5. [SnapshotKeeper], [Snapshots], [SnapshotFetch]: snapshots. [GroupStartup], `damage`: damage. [LeaderWatchdog]:
 /// a leader that hangs. [Recovery]: one member goes on alone. [WitnessKeeper]: a member without state.
 /// 6. [LogRetention], [BacklogWatch], [StateTransfer]: a member that is behind.
 ///
@@ -20,11 +20,13 @@
 /// raft/<group>/<uuid>/current/raft-meta      Ratis: term and vote
 /// raft/<group>/<uuid>/current/raft-meta.conf Ratis: the last applied configuration
 /// raft/<group>/<uuid>/current/log_<a>-<b>    Ratis: closed log files; log_inprogress_<a> is being written
-/// raft/<group>/snapshots/<index>-<term>/     whole snapshots: the replica's files and MANIFEST
+/// raft/<group>/<uuid>/current/last-state     what the files above held a moment ago, with a checksum
+/// raft/<group>/<uuid>/current/spare-log      of a lone voter of the cluster group: a second copy of new entries
+/// raft/<group>/<uuid>/current/distrusted     why this member must never run again
+/// raft/<group>/snapshots/<index>-<term>/     whole snapshots: the replica's files, and MANIFEST twice
 /// raft/<group>/snapshots/incoming/           a transfer under way, resumed after a restart
 /// raft/<group>/snapshots/making-<n>/         a checkpoint under way or a recycled one, deleted after the next start
 /// raft/<group>/before-recovery/              Ratis' files of the group that this one is the successor of
-/// raft/<group>.quarantined-<n>/              a damaged group, set aside
 /// raft/warm-up/                              there for a second after a start
 /// ```
 ///
@@ -37,11 +39,11 @@
 ///   being sent one will need next.
 /// - Damage in one group, or a throw in one replica, never stops another group.
 /// - A member that lost its files never votes under its old id: [RatisHost#join] wants the next incarnation, and
-///   [RatisHost#reopen] refuses a folder whose vote or log is missing.
+///   [RatisHost#reopen] refuses a folder that may have lost an entry.
 ///
 /// ## Decisions
 /// **A Ratis server for each group, one port for all.** Ratis has one peer id per server, and ours is node +
-/// incarnation *per group*: a single quarantined group comes back under the next incarnation while the others keep
+/// incarnation *per group*: a single damaged group comes back under the next incarnation while the others keep
 /// theirs. So each group has a server of its own (a few idle threads), and they share the gRPC endpoint, which is the
 /// expensive part. The endpoint hands a request to a group only if it is meant for the very member id that the group
 /// has here, so that nothing sent to a lost incarnation is ever acknowledged by its successor. It serves members only:

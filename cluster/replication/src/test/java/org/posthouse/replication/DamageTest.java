@@ -1,7 +1,7 @@
 package org.posthouse.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -10,18 +10,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.posthouse.replication.TestCluster.Node;
+import org.posthouse.replication.damage.GroupScrubber;
+import org.posthouse.replication.damage.LastState;
 import org.posthouse.testkit.Wait;
+import org.posthouse.wire.damage.Damage;
+import org.posthouse.wire.damage.DamageLog;
 
-/// Damage to a group's files: a torn tail is cut, what a full disk has emptied is made again, all else sets that one
-/// group aside.
+/// Damage to a group's files: a torn tail is cut, what loses no entry is repaired, and all else stops that one group.
 class DamageTest {
     private static final GroupName OTHER = new GroupName("vs2");
 
@@ -30,12 +36,23 @@ class DamageTest {
 
     /// A stopped one-member group with entries 1 to 300, in several log files.
     private TestCluster stopped() throws IOException {
+        return stopped(Node::crash);
+    }
+
+    /// The same after a power failure, which leaves no recent [LastState].
+    private TestCluster withoutPower() throws IOException {
+        TestCluster cluster = stopped();
+        Files.delete(cluster.node("n1").current().resolve(LastState.FILE));
+        return cluster;
+    }
+
+    private TestCluster stopped(Consumer<Node> stop) throws IOException {
         TestCluster cluster = new TestCluster(folder);
         cluster.limits = TestCluster.LIMITS.withSnapshots(TestCluster.LIMITS.snapshots(), 16 << 10);
         cluster.formed(1);
         Node node = cluster.leader();
         SnapshotTest.fill(node, 0, 300);
-        node.crash();
+        stop.accept(node);
         return cluster;
     }
 
@@ -72,18 +89,21 @@ class DamageTest {
         Wait.until("all of it once more", () -> node.ledger.count() == count + 1);
     }
 
-    private static void isSetAside(TestCluster cluster, String reason) throws IOException {
+    private static void isRefused(TestCluster cluster, String reason) throws IOException {
         Node node = cluster.node("n1");
         node.startHost(0);
-        QuarantineException e = catchThrowableOfType(QuarantineException.class, node::reopen);
-        assertThat(e).hasMessageContaining(reason).hasMessageContaining("n1.2");
-        assertThat(e.setAside()).isDirectory().hasFileName("vs1.quarantined-1");
-        assertThat(node.host.has(TestCluster.GROUP)).isFalse();
+        for (int time = 0; time < 2; time++) {
+            assertThatThrownBy(node::reopen)
+                    .isInstanceOf(DamagedReplicaException.class)
+                    .hasMessageContaining(reason);
+        }
+        assertThat(node.current()).isDirectory();
 
         // The process goes on: another group, and this one under the next incarnation.
         Ledger second = new Ledger(node.folder.resolve("second"));
         GroupMember other = node.host.form(OTHER, List.of(node.voter()), second, new TestCluster.Events());
         Wait.until("the other group to run", () -> other.view().leading());
+        node.host.leave(TestCluster.GROUP, true);
         node.incarnation = 2;
         node.join();
         assertThat(node.member.view().leader()).isEmpty();
@@ -104,7 +124,7 @@ class DamageTest {
 
     @Test
     void anEntryCutOffIsDropped() throws IOException {
-        try (TestCluster cluster = stopped()) {
+        try (TestCluster cluster = withoutPower()) {
             Path log = open(cluster.node("n1"));
             try (FileChannel channel = FileChannel.open(log, StandardOpenOption.WRITE)) {
                 channel.truncate(channel.size() - 5);
@@ -136,7 +156,7 @@ class DamageTest {
 
     @Test
     void anEmptyLastFileIsNothing() throws IOException {
-        try (TestCluster cluster = stopped()) {
+        try (TestCluster cluster = withoutPower()) {
             try (FileChannel channel = FileChannel.open(open(cluster.node("n1")), StandardOpenOption.WRITE)) {
                 channel.truncate(3);
             }
@@ -145,38 +165,38 @@ class DamageTest {
     }
 
     @Test
-    void aBadEntryWithGoodOnesBehindItSetsTheGroupAside() throws IOException {
+    void aBadEntryWithGoodOnesBehindItStopsTheGroup() throws IOException {
         try (TestCluster cluster = stopped()) {
             flip(open(cluster.node("n1")), 100);
-            isSetAside(cluster, "is damaged at byte");
+            isRefused(cluster, "is damaged");
         }
     }
 
     @Test
-    void aBadByteInAClosedFileSetsTheGroupAside() throws IOException {
+    void aBadByteInAClosedFileStopsTheGroup() throws IOException {
         try (TestCluster cluster = stopped()) {
             Path closed = logs(cluster.node("n1"), "log_").stream()
                     .filter(file -> !file.toString().contains("inprogress"))
                     .findFirst()
                     .orElseThrow();
             flip(closed, Files.size(closed) - 20);
-            isSetAside(cluster, "is damaged at byte");
+            isRefused(cluster, "is damaged at byte");
         }
     }
 
     @Test
-    void aMissingFileSetsTheGroupAside() throws IOException {
+    void aMissingFileStopsTheGroup() throws IOException {
         try (TestCluster cluster = stopped()) {
             Files.delete(logs(cluster.node("n1"), "log_").get(1));
-            isSetAside(cluster, "are missing");
+            isRefused(cluster, "are missing");
         }
     }
 
     @Test
-    void aMissingVoteSetsTheGroupAside() throws IOException {
-        try (TestCluster cluster = stopped()) {
+    void aMissingVoteStopsTheGroup() throws IOException {
+        try (TestCluster cluster = withoutPower()) {
             Files.delete(logs(cluster.node("n1"), "raft-meta").getFirst());
-            isSetAside(cluster, "vote");
+            isRefused(cluster, "vote");
         }
     }
 
@@ -196,7 +216,7 @@ class DamageTest {
     }
 
     @Test
-    void aLogThatEndsBeforeWhatWasAppliedSetsTheGroupAside() throws IOException {
+    void aLogThatEndsBeforeWhatWasAppliedStopsTheGroup() throws IOException {
         try (TestCluster cluster = new TestCluster(folder).formed(1)) {
             Node node = cluster.leader();
             node.propose("a");
@@ -204,7 +224,8 @@ class DamageTest {
             for (Path log : logs(node, "log_")) {
                 Files.delete(log);
             }
-            isSetAside(cluster, "the log is truncated");
+            Files.delete(node.current().resolve(LastState.FILE));
+            isRefused(cluster, "the log is truncated");
         }
     }
 
@@ -218,6 +239,109 @@ class DamageTest {
                     .write(new GroupFolder.Identity(node.id(), List.of(node.voter())), GroupFolder.State.BEGUN);
             node.reopen();
             assertThat(cluster.leader().propose("a")).isEqualTo("1:a");
+        }
+    }
+
+    private enum Harm {
+        FLIP,
+        TRUNCATE,
+        ZERO,
+        DELETE;
+
+        void to(Path file) throws IOException {
+            byte[] bytes = Files.readAllBytes(file);
+            switch (this) {
+                case FLIP -> flip(file, file.toString().contains("log_") ? 20 : bytes.length - 2);
+                case TRUNCATE -> Files.write(file, Arrays.copyOf(bytes, bytes.length / 2));
+                case ZERO -> Files.write(file, new byte[Math.min(bytes.length, 512)], StandardOpenOption.WRITE);
+                case DELETE -> Files.delete(file);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Harm.class)
+    void damageToWhatWasAppliedCostsALoneVoterNothing(Harm harm) throws IOException {
+        try (TestCluster cluster = stopped(Node::stop);
+                DamageLog told = DamageLog.open(folder)) {
+            Node node = cluster.node("n1");
+            int entries = 300;
+            for (String file : List.of("log_0", "log_inprogress", "raft-meta", "raft-meta.conf", "member")) {
+                int before = told.entries().size();
+                harm.to(logs(node, file).getFirst());
+                node.restart();
+                assertThat(cluster.leader().propose("x")).as(file).isEqualTo(++entries + ":x");
+                assertThat(told.entries())
+                        .as(file)
+                        .hasSize(before + 1)
+                        .allMatch(one -> one.state() == Damage.State.REPAIRED);
+                node.stop();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = Harm.class,
+            names = {"TRUNCATE", "DELETE"})
+    void aLogThatHasLostItsEndIsNotTakenForTorn(Harm harm) throws IOException {
+        try (TestCluster cluster = stopped()) {
+            harm.to(open(cluster.node("n1")));
+            isRefused(cluster, "is damaged or missing");
+        }
+    }
+
+    @Test
+    void oneOfThreeRepairsOldEntriesButNeverVotesWithoutItsLast() throws IOException {
+        try (TestCluster cluster = new TestCluster(folder).calm().formed(3)) {
+            Node node = cluster.others(cluster.leader()).getFirst();
+            SnapshotTest.fill(cluster.leader(), 0, 20);
+            Wait.until("the follower to have all", () -> node.ledger.count() == 20);
+            node.stop();
+            flip(open(node), 300);
+            node.restart();
+            SnapshotTest.fill(cluster.leader(), 20, 40);
+            Wait.until(
+                    "it to follow again",
+                    () -> node.ledger.copy().equals(cluster.leader().ledger.copy()));
+            node.stop();
+            Harm.TRUNCATE.to(open(node));
+            assertThatThrownBy(node::restart).isInstanceOf(DamagedReplicaException.class);
+        }
+    }
+
+    @Test
+    void scrubbingReplacesASnapshotAndALogBeforeTheyAreNeeded() throws IOException {
+        try (TestCluster cluster = new TestCluster(folder).formed(1);
+                DamageLog told = DamageLog.open(folder)) {
+            Node node = cluster.leader();
+            SnapshotTest.fill(node, 0, 20);
+            node.member.snapshot().join();
+            GroupScrubber scrubber =
+                    ((HostedGroup) node.member).server().orElseThrow().scrubber();
+            scrubber.pass(true);
+            assertThat(told.entries()).isEmpty();
+            Harm.FLIP.to(logs(node, "state").getFirst());
+            scrubber.pass(true);
+            Wait.until("a new snapshot", () -> told.entries().getFirst().state() == Damage.State.REPAIRED);
+            node.propose("last");
+            Harm.ZERO.to(open(node));
+            scrubber.pass(true);
+            assertThat(told.entries()).hasSize(2);
+            node.crash();
+            opensAgain(cluster, 21);
+        }
+    }
+
+    @Test
+    void aDamagedSnapshotIsNeverLoaded() throws IOException {
+        try (TestCluster cluster = new TestCluster(folder).formed(1)) {
+            Node node = cluster.leader();
+            node.propose("a");
+            node.member.snapshot().join();
+            node.crash();
+            Harm.FLIP.to(logs(node, "state").getFirst());
+            isRefused(cluster, "fails its checksum");
         }
     }
 }

@@ -243,9 +243,14 @@ class SnapshotTest {
         assertThat(again.newest()).contains(whole);
         manifest[30] ^= 1;
         Files.write(whole.folder().resolve(Manifest.NAME), manifest);
-        assertThat(Snapshots.open(TestCluster.GROUP, folder.resolve("s"), Duration.ofSeconds(60))
-                        .newest())
-                .isEmpty();
-        assertThat(folder.resolve("s")).isEmptyDirectory();
+        Files.write(whole.folder().resolve(Manifest.COPY), manifest);
+        Snapshots without = Snapshots.open(TestCluster.GROUP, folder.resolve("s"), Duration.ofSeconds(60));
+        assertThat(without.newest()).isEmpty();
+        assertThat(folder.resolve("s").toFile().listFiles())
+                .as("kept until there is another")
+                .containsExactly(whole.folder().toFile());
+        Path next = without.making(2);
+        without.complete(next, new Manifest(ledger.applied(), ledger.checkpoint(next)));
+        assertThat(whole.folder()).doesNotExist();
     }
 }

@@ -76,7 +76,7 @@ class TornTailTest {
 
     private void isDamage() {
         assertThatThrownBy(() -> LogInspector.inspect(current, Position.START))
-                .isInstanceOf(LogInspector.Damaged.class)
+                .isInstanceOf(DamagedReplicaException.class)
                 .hasMessageContaining("entry " + (before.last() + 1) + " in");
     }
 

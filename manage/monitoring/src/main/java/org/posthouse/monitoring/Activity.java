@@ -74,7 +74,7 @@ public record Activity(
         return frontEnds.stream().filter(name -> !listed.contains(name)).toList();
     }
 
-    /// Those of queues, quarantines, news feeds, block lists, DKIM keys, work that is set aside, clocks and backups.
+    /// Those of queues, quarantines, news feeds, block lists, DKIM keys, set-aside work, damage, clocks and backups.
     public List<Trouble> troubles(long now) {
         List<Trouble> all = new ArrayList<>();
         servers().forEach((name, server) -> {
@@ -123,6 +123,7 @@ public record Activity(
                 .map(Activity::keyTrouble)
                 .forEach(all::add);
         all.addAll(SetAsideTroubles.of(processes));
+        all.addAll(DamageTroubles.of(processes));
         ClockTrouble.of(processes).ifPresent(all::add);
         for (BackupStatus.Problem problem : backup.problems(now)) {
             all.add(new Trouble(

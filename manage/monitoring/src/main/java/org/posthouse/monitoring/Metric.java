@@ -15,6 +15,7 @@ enum Metric {
     DISK_FREE_BYTES("Free space on the node's disk.", "node"),
     DISK_SIZE_BYTES("Size of the node's disk.", "node"),
     DISK_HEALTHY("Whether the disk is neither full, read-only, failing nor slow.", "node"),
+    DAMAGED_FILES("Files that are damaged, or were repaired, rebuilt or lost in the last 30 days.", "process", "state"),
     SERVER_ONLINE("Whether the virtual server is fully online.", "server"),
     SERVER_OWNER("1 for the node that owns the virtual server.", "server", "node"),
     SERVER_SURVIVES_OWNER_LOSS("Whether the virtual server could fail over now.", "server"),

@@ -14,6 +14,7 @@ import org.posthouse.link.call.Codec;
 import org.posthouse.link.call.LinkCall;
 import org.posthouse.link.call.RequestCodec;
 import org.posthouse.wire.crash.CrashGuard;
+import org.posthouse.wire.damage.Damage;
 
 /// What one node or front end has counted since it started.
 ///
@@ -25,6 +26,7 @@ import org.posthouse.wire.crash.CrashGuard;
 /// @param failingBlockLists the cause, by the list's domain
 /// @param clockAheadMillis how far its machine's clock is ahead, or if negative, behind; 0 while it is trusted
 /// @param setAside work that it refuses, because nodes have died during it
+/// @param damage that it has found in its own files
 public record Reading(
         String process,
         long started,
@@ -36,7 +38,8 @@ public record Reading(
         SortedMap<String, String> failingBlockLists,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) long clockAheadMillis,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Load> load,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CrashGuard.SetAside> setAside) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CrashGuard.SetAside> setAside,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Damage> damage) {
     /// Asks a node or a front end for its reading.
     public static final LinkCall<Void, Reading> CALL =
             LinkCall.of("reading", RequestCodec.NONE, Codec.json(Reading.class));
@@ -45,6 +48,7 @@ public record Reading(
         load = load == null ? Optional.empty() : load;
         // An earlier release sends none.
         setAside = setAside == null ? List.of() : setAside;
+        damage = damage == null ? List.of() : damage;
         failingBlockLists = failingBlockLists == null ? Collections.emptySortedMap() : failingBlockLists;
     }
 

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import org.posthouse.cluster.flow.EngineHealth;
 import org.posthouse.wire.JsonMappers;
+import org.posthouse.wire.damage.Damage;
 
 /// Turns a status into metrics. What is not known, because a process does not answer, is left out.
 public final class StatusMetrics {
@@ -176,6 +177,9 @@ public final class StatusMetrics {
         });
         String name = reading.process();
         out.put(Metric.PROCESS_START_TIMESTAMP_SECONDS, reading.started() / 1000, name);
+        for (Damage.State state : Damage.State.values()) {
+            out.put(Metric.DAMAGED_FILES, DamageTroubles.in(reading, state).size(), name, state.text());
+        }
         out.put(Metric.SESSIONS, reading.sessions(), name);
         out.put(Metric.FAILOVERS_TOTAL, reading.failovers(), name);
         reading.logins().forEach((result, count) -> out.put(Metric.LOGINS_TOTAL, count, name, result));

@@ -23,6 +23,7 @@ class ClockTroubleTest {
                 new TreeMap<>(),
                 ahead.toMillis(),
                 Optional.empty(),
+                List.of(),
                 List.of());
     }
 

@@ -2,6 +2,7 @@ package org.posthouse.agent;
 
 import java.io.IOException;
 import java.net.SocketTimeoutException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,14 +23,15 @@ import org.posthouse.cluster.node.ReplayEnd;
 import org.posthouse.cluster.node.ReplicaView;
 import org.posthouse.link.Link;
 import org.posthouse.link.Links;
+import org.posthouse.replication.DamagedReplicaException;
 import org.posthouse.replication.GroupListener;
 import org.posthouse.replication.GroupMember;
 import org.posthouse.replication.GroupName;
 import org.posthouse.replication.Member;
 import org.posthouse.replication.MemberId;
-import org.posthouse.replication.QuarantineException;
 import org.posthouse.replication.ReplicationHost;
 import org.posthouse.replication.health.DiskCheck;
+import org.posthouse.wire.damage.DamageLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,6 +62,7 @@ public final class ClusterMember implements AutoCloseable {
     private volatile Events current = new Events(); // of the replica that was opened last
     private volatile CoordinatorLoop coordinating;
     private volatile boolean stopping;
+    private volatile boolean damaged;
 
     ClusterMember(
             NodeSettings settings,
@@ -205,10 +208,27 @@ public final class ClusterMember implements AutoCloseable {
         try {
             Events told = new Events();
             return took(host.reopen(GROUP, replica, told), told);
-        } catch (QuarantineException e) {
-            LOG.error("{}", e.getMessage());
+        } catch (DamagedReplicaException e) {
+            reportDamage("Found: " + e.getMessage() + ". It is refilled once a majority of the other nodes is up."
+                    + " Without them, stop the node and run 'posthouse node rescue', or restore a backup.");
             return new MembershipMachine.Missing(true);
         }
+    }
+
+    /// Gives up a replica whose image differs from the majority's. The node then joins again.
+    void outvoted(GroupMember member) throws IOException {
+        reportDamage("It differs from the other nodes'. This node owns nothing until it is refilled.");
+        memory.discard(List.of(GROUP.value()), NodeMemory.Discard.OUTVOTED, false);
+        member.fail("its image differs from the majority's", null);
+    }
+
+    private void reportDamage(String detail) {
+        damaged = true;
+        DamageLog.damaged(folder(), detail);
+    }
+
+    Path folder() {
+        return settings.folder().resolve("raft").resolve(GROUP.value());
     }
 
     private MembershipMachine.Input form(ClusterImage planned) throws IOException {
@@ -225,6 +245,11 @@ public final class ClusterMember implements AutoCloseable {
         current.failed = true;
         host.leave(GROUP, true);
         memory.drop(GROUP.value());
+        if (damaged) {
+            damaged = false;
+            DamageLog.rebuilt(
+                    folder(), "This copy of the configuration and the directory is refilled from the others.");
+        }
         Events told = new Events();
         return took(host.join(GROUP, new MemberId(settings.node(), incarnation), replica, told), told);
     }

@@ -12,12 +12,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.node.AppliedImage;
 import org.posthouse.cluster.node.ReplayEnd;
+import org.posthouse.mailstore.index.Digest;
 import org.posthouse.replication.Position;
 import org.posthouse.replication.ReplicatedState;
 
@@ -26,6 +28,9 @@ import org.posthouse.replication.ReplicatedState;
 public final class ClusterReplica implements ReplicatedState {
     private static final String FILE = "image.json";
 
+    /// The same bytes once more, from which the host repairs the first.
+    private static final String COPY = "image.copy.json";
+
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final List<Consumer<ClusterImage>> listeners = new CopyOnWriteArrayList<>();
@@ -33,6 +38,8 @@ public final class ClusterReplica implements ReplicatedState {
     private volatile Position applied = Position.START;
     private final ReentrantLock telling = new ReentrantLock(); // keeps images in order for the listeners
     private volatile boolean replaying;
+    private volatile boolean inDoubt;
+    private final RecentImages recent = new RecentImages();
     private Optional<ReplayEnd> replayEnd = Optional.empty(); // under telling
 
     /// A replica that shows each image that it makes.
@@ -64,13 +71,37 @@ public final class ClusterReplica implements ReplicatedState {
         }
     }
 
+    /// Notes that the image is wrong. The doubt ends when the next replica has replayed its log.
+    void doubt() {
+        telling.lock();
+        try {
+            replayEnd = Optional.empty();
+            inDoubt = true;
+        } finally {
+            telling.unlock();
+        }
+    }
+
+    boolean inDoubt() {
+        return inDoubt;
+    }
+
+    /// See [RecentImages#digests].
+    List<Digest> digests() {
+        return recent.digests();
+    }
+
     private void checkReplay() {
-        if (!replaying) {
+        if (!replaying && !inDoubt) {
             return;
         }
         telling.lock();
         try {
             if (replayEnd.isPresent() && replayEnd.get().reached(image.applied(), applied.index())) {
+                if (inDoubt) {
+                    image = AppliedImage.EMPTY.with(image.applied()); // Even its version may have been wrong.
+                    inDoubt = false;
+                }
                 endReplay();
             }
         } finally {
@@ -120,6 +151,11 @@ public final class ClusterReplica implements ReplicatedState {
     }
 
     @Override
+    public boolean inMemory() {
+        return true;
+    }
+
+    @Override
     public Position open() {
         publish(ClusterImage.EMPTY, Position.START);
         return applied;
@@ -146,6 +182,7 @@ public final class ClusterReplica implements ReplicatedState {
             long before = image.newest().version();
             image = image.with(next);
             applied = position;
+            recent.add(position.index(), next);
             if (!replaying && next.version() > before) {
                 listeners.forEach(listener -> listener.accept(next));
             }
@@ -164,6 +201,7 @@ public final class ClusterReplica implements ReplicatedState {
     @Override
     public void advance(Position position) {
         applied = position;
+        recent.add(position.index(), image.applied());
         checkReplay();
     }
 
@@ -184,7 +222,10 @@ public final class ClusterReplica implements ReplicatedState {
         try (var out = new CheckedOutputStream(Files.newOutputStream(file), sum)) {
             Json.write(image.applied(), out);
         }
-        return List.of(new CheckpointFile(FILE, Files.size(file), (int) sum.getValue()));
+        long length = Files.size(Files.copy(file, folder.resolve(COPY)));
+        return Stream.of(FILE, COPY)
+                .map(name -> new CheckpointFile(name, length, (int) sum.getValue()))
+                .toList();
     }
 
     @Override

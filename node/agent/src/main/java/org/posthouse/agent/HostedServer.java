@@ -9,8 +9,7 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
-import java.util.function.Supplier;
+import org.posthouse.agent.damage.ReplicaDamage;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.ClusterSettings;
 import org.posthouse.cluster.Disk;
@@ -27,23 +26,19 @@ import org.posthouse.feature.ServiceContext;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.Gate;
 import org.posthouse.mailstore.Housekeeping;
-import org.posthouse.mailstore.LogEntries;
 import org.posthouse.mailstore.OpenedBy;
 import org.posthouse.mailstore.Retention;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreService;
-import org.posthouse.mailstore.StoreSettings;
 import org.posthouse.mailstore.copy.WorkingCopy;
-import org.posthouse.mailstore.index.StoreMemory;
+import org.posthouse.replication.DamagedReplicaException;
 import org.posthouse.replication.Durable;
 import org.posthouse.replication.GroupListener;
 import org.posthouse.replication.GroupMember;
 import org.posthouse.replication.GroupName;
 import org.posthouse.replication.Member;
 import org.posthouse.replication.MemberId;
-import org.posthouse.replication.QuarantineException;
 import org.posthouse.replication.ReplicatedState;
-import org.posthouse.replication.ReplicationHost;
 import org.posthouse.replication.WitnessReplica;
 import org.posthouse.resources.IpAddress;
 import org.posthouse.resources.ResourceOpener;
@@ -66,41 +61,12 @@ final class HostedServer implements AutoCloseable {
     private final Services services;
     private final BodyRepairs repairs;
     private final Divergences divergences;
+    private final ReplicaDamage damage;
     private volatile Hosting hosting;
     private volatile SharedMail shared; // null unless this node has it
     private volatile boolean failed;
     private volatile List<String> addresses = List.of();
     private final Coverage coverage = new Coverage();
-
-    /// What all virtual servers of a node share.
-    ///
-    /// @param folder `store/` in the node's folder
-    /// @param changed to be called after anything that heartbeats or duties should know of; returns at once
-    /// @param routes told when a gate opens here
-    /// @param leases this node's side of the node lease
-    /// @param ownershipAuthority who says what may be online here that must never be online twice
-    /// @param bodies where other replicas' bodies come from
-    /// @param names of users in the mail store
-    /// @param storeLevel that every node can apply by
-    /// @param image as of now
-    /// @param halt ends this process
-    record Surroundings(
-            String node,
-            Path folder,
-            ReplicationHost host,
-            StoreMemory memory,
-            StoreSettings settings,
-            NodeMemory remembered,
-            OutvotedMail outvoted,
-            Runnable changed,
-            RouteAnnouncer routes,
-            Leases leases,
-            OwnershipAuthority ownershipAuthority,
-            BodyRepairs.Source bodies,
-            StoreNames names,
-            IntSupplier storeLevel,
-            Supplier<ClusterImage> image,
-            NodeSettings.Halt halt) {}
 
     /// A replica in use.
     ///
@@ -113,6 +79,8 @@ final class HostedServer implements AutoCloseable {
         this.name = name;
         this.around = around;
         this.divergences = new Divergences(around.folder().getParent(), name);
+        this.damage = new ReplicaDamage(
+                name, around.folder().getParent(), around.cluster(), around.memory(), around.settings());
         this.store = new LocalStore(name, around.names(), around.image());
         this.repairs = new BodyRepairs(
                 name, around.folder().resolveSibling("repair"), this::group, this::others, around.bodies());
@@ -213,6 +181,7 @@ final class HostedServer implements AutoCloseable {
         LOG.info("{}: joining its storage group as {}.{}, to be filled", name, around.node(), incarnation);
         keepIfOutvoted();
         end(true);
+        damage.replaced("The replica is refilled from the others.");
         if (witness) {
             deleteMail();
         } else {
@@ -230,13 +199,7 @@ final class HostedServer implements AutoCloseable {
         if (empty) {
             deleteMail(); // what an interrupted try has left; a replica from before was set aside
         }
-        around.host()
-                .recover(
-                        groupName(),
-                        self,
-                        List.of(LogEntries.recovered(
-                                TrustedClock.system().latest().toEpochMilli(),
-                                around.settings().random())));
+        damage.recover(around.host(), self, TrustedClock.system().latest().toEpochMilli());
         around.remembered().hold(name, self.id().incarnation(), false);
         reopen();
     }
@@ -246,7 +209,8 @@ final class HostedServer implements AutoCloseable {
         int incarnation = around.remembered().held(name).orElseThrow();
         try {
             if (divergences.isOutvoted(incarnation)
-                    || around.remembered().discarded(name).isPresent()) {
+                    || around.remembered().discarded(name).isPresent()
+                    || !damage.prepare()) {
                 failed = true;
                 return;
             }
@@ -254,9 +218,12 @@ final class HostedServer implements AutoCloseable {
                 throw new IOException("its folder is gone");
             }
             beginReplica(incarnation, (replica, listener) -> around.host().reopen(groupName(), replica, listener));
-        } catch (QuarantineException e) {
+        } catch (DamagedReplicaException e) {
             failed = true;
-            LOG.error("{}: {}; notifying the coordinator, the replica will be rebuilt", name, e.getMessage());
+            damage.unopened(
+                    e,
+                    around.image().get().names().getOrDefault(name, name),
+                    around.remembered().witness());
         } catch (IOException | RuntimeException e) {
             failed = true;
             LOG.error("{}: cannot open its replica; will retry once the disk has room, or else refill it", name, e);
@@ -268,9 +235,20 @@ final class HostedServer implements AutoCloseable {
     /// @return whether it is in service again
     boolean closeAndReopen() throws IOException {
         LOG.info("{}: the local replica went out of service; reopening it", name);
+        damage.reopening(Heartbeats.millis());
         end(false);
         reopen();
         return !failed;
+    }
+
+    /// See [ReplicaDamage#watch].
+    void watchDamage(BooleanSupplier othersSuffice) {
+        Hosting now = hosting;
+        if (now != null
+                && now.mail().isPresent()
+                && damage.watch(now.member(), now.mail().get().group(), othersSuffice, Heartbeats.millis())) {
+            failed = true;
+        }
     }
 
     /// Whether there are files of a replica, in service or not.
@@ -282,6 +260,7 @@ final class HostedServer implements AutoCloseable {
         LOG.info("{}: leaving its storage group; the replica here is deleted", name);
         keepIfOutvoted();
         end(true);
+        damage.replaced("A replica on another node has replaced it.");
         deleteMail();
         around.remembered().drop(name);
     }
@@ -306,6 +285,7 @@ final class HostedServer implements AutoCloseable {
                 around.folder().resolveSibling("fulltext").resolve(name)); // what services made of it can be made anew
         Durable.deleteTree(around.folder().resolveSibling("fulltext").resolve(name + "+attachments"));
         divergences.resolved();
+        damage.givenUp();
         around.remembered().drop(name);
         failed = false;
         around.changed().run();

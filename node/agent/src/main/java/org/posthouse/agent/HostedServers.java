@@ -17,12 +17,12 @@ import org.posthouse.replication.GroupName;
 
 /// The virtual servers that this node has heard of.
 final class HostedServers {
-    private final HostedServer.Surroundings around;
+    private final Surroundings around;
     private final List<ResourceType<ServiceContext>> types;
     private final SortedMap<String, HostedServer> servers = new ConcurrentSkipListMap<>();
 
     /// @param types of resources that this node can bring online
-    HostedServers(HostedServer.Surroundings around, List<ResourceType<ServiceContext>> types) {
+    HostedServers(Surroundings around, List<ResourceType<ServiceContext>> types) {
         this.around = around;
         this.types = types;
     }

@@ -35,6 +35,7 @@ import org.posthouse.cluster.SieveOffer;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Reply;
+import org.posthouse.cluster.coordinator.Dependence;
 import org.posthouse.cluster.heartbeat.Facts;
 import org.posthouse.cluster.node.NodeView;
 import org.posthouse.cluster.node.ReplicaView;
@@ -58,6 +59,7 @@ import org.posthouse.replication.Settings;
 import org.posthouse.support.MailCheck;
 import org.posthouse.wire.HolderClock;
 import org.posthouse.wire.TrustedClock;
+import org.posthouse.wire.damage.DamageLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -77,6 +79,7 @@ public final class NodeAgent implements AutoCloseable {
     private final long process = System.currentTimeMillis();
     private final FrontEndTable frontEnds = new FrontEndTable(Heartbeats::millis);
     private final ReachReader reach = new ReachReader();
+    private final DamageLog damage;
     private final DiskWatch disk;
     private final FormatHold formatHold;
     private final NodeMemory remembered;
@@ -86,6 +89,7 @@ public final class NodeAgent implements AutoCloseable {
     private final ClusterMember cluster;
     private final HostedServers servers;
     private final ReplicaChecks checks;
+    private final ImageChecks imageChecks;
     private final Rollbacks rollbacks;
     private final TypeDeclaration declaration;
     private final PeerAddresses addresses;
@@ -108,6 +112,7 @@ public final class NodeAgent implements AutoCloseable {
         this.settings = settings;
         Path folder = settings.folder();
         Files.createDirectories(folder.resolve("store"));
+        damage = DamageLog.open(folder);
         disk = new DiskWatch(folder.resolve("agent"), Heartbeats::millis);
         formatHold = new FormatHold(folder);
         remembered = new NodeMemory(folder.resolve("agent"));
@@ -131,6 +136,7 @@ public final class NodeAgent implements AutoCloseable {
         cluster = new ClusterMember(settings, host, remembered, links, heartbeats, leases, this::changed);
         servers = new HostedServers(surroundings(bodies), types);
         checks = new ReplicaChecks(links, servers, rollbacks.forks());
+        imageChecks = new ImageChecks(links, cluster, servers);
         addresses = new PeerAddresses(settings, links, host, cluster);
         declaration = new TypeDeclaration(settings.node(), types, cluster);
         DutyWorker worker = new DutyWorker(settings, servers, cluster, leases, name -> leaving.accept(name));
@@ -151,8 +157,9 @@ public final class NodeAgent implements AutoCloseable {
                 settings.links());
     }
 
-    private HostedServer.Surroundings surroundings(BodyTransfer bodies) {
-        return new HostedServer.Surroundings(
+    private Surroundings surroundings(BodyTransfer bodies) {
+        return new Surroundings(
+                settings.clusterId(),
                 settings.node(),
                 settings.folder().resolve("store"),
                 host,
@@ -200,7 +207,7 @@ public final class NodeAgent implements AutoCloseable {
         return servers.known(virtualServer);
     }
 
-    private ClusterMember cluster() {
+    ClusterMember cluster() {
         return cluster;
     }
 
@@ -218,6 +225,7 @@ public final class NodeAgent implements AutoCloseable {
         snapshots.backlogOffer().register(services);
         services.register(CopyTransfer.KIND, LinkServices::nodes, copies);
         checks.offer().register(services);
+        imageChecks.offer().register(services);
         services.register(BodyTransfer.KIND, LinkServices::nodes, bodies);
         rollbacks.register(services);
         addresses.register(services);
@@ -261,6 +269,7 @@ public final class NodeAgent implements AutoCloseable {
         servers.reopen(remembered.held().keySet());
         duties.start();
         checks.start();
+        imageChecks.start();
         validation.start();
         RecoveredMail recovered = new RecoveredMail(servers, cluster, links, settings.services());
         var unused = timer.scheduleWithFixedDelay(
@@ -318,6 +327,9 @@ public final class NodeAgent implements AutoCloseable {
         }
         addresses.follow(image);
         declaration.follow(image);
+        servers.all()
+                .forEach(hosted -> hosted.watchDamage(
+                        () -> Dependence.canSpare(image, heartbeats.facts(), hosted.name(), settings.node())));
     }
 
     /// Also seeks the other nodes at these addresses, which this machine's settings have.
@@ -338,7 +350,8 @@ public final class NodeAgent implements AutoCloseable {
                 replicas,
                 heartbeats.peers(),
                 heartbeats.seenOpen(image),
-                leases.acknowledged());
+                leases.acknowledged(),
+                cluster.replica().inDoubt());
     }
 
     private Facts.Heartbeat heartbeat() {
@@ -554,6 +567,7 @@ public final class NodeAgent implements AutoCloseable {
     public void close() {
         servers.all().forEach(each -> leaving.accept(each.name()));
         checks.close();
+        imageChecks.close();
         rollbacks.close();
         validation.close();
         routes.close();
@@ -567,5 +581,6 @@ public final class NodeAgent implements AutoCloseable {
         links.close();
         server.close();
         memory.close();
+        damage.close();
     }
 }

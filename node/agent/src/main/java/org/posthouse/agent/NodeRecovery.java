@@ -16,6 +16,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import org.posthouse.agent.damage.LogGap;
+import org.posthouse.agent.damage.ReplicaDamage;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Node;
 import org.posthouse.cluster.Replica;
@@ -26,11 +28,16 @@ import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.recovery.ClusterRecovery;
 import org.posthouse.cluster.recovery.SiteSwitch;
 import org.posthouse.mailstore.LogEntries;
+import org.posthouse.mailstore.StoreSettings;
+import org.posthouse.mailstore.index.StoreMemory;
+import org.posthouse.replication.DamagedReplicaException;
 import org.posthouse.replication.GroupName;
 import org.posthouse.replication.Member;
 import org.posthouse.replication.Position;
 import org.posthouse.replication.Recovery;
+import org.posthouse.replication.snapshot.SnapshotCheck;
 import org.posthouse.wire.AtomicFiles;
+import org.posthouse.wire.damage.DamageLog;
 
 /// What a stopped node holds of its cluster, and how it goes on alone when the others are lost for good.
 ///
@@ -47,6 +54,7 @@ public final class NodeRecovery {
     private final ClusterImage image;
     private final SortedMap<String, Held> held = new TreeMap<>();
     private final SortedMap<String, String> damaged = new TreeMap<>();
+    private final SortedMap<String, String> damagedLogs = new TreeMap<>();
 
     /// A replica of the cluster group (`cluster`) or of a virtual server, as it lies here.
     ///
@@ -111,6 +119,7 @@ public final class NodeRecovery {
         });
         ClusterReplica replica = new ClusterReplica();
         if (found.snapshot().isPresent()) {
+            SnapshotCheck.verify(found.snapshot().get().folder(), _ -> false);
             replica.restore(
                     found.snapshot().get().folder(), found.snapshot().get().position());
         }
@@ -137,12 +146,17 @@ public final class NodeRecovery {
             long[] last = {-1};
             int[] newer = {0};
             List<Long> positions = new ArrayList<>();
-            Recovery.Found found = recovery.look(group, (position, content) -> {
+            Optional<String> damage = recovery.damage(group);
+            if (damage.isPresent() && Files.notExists(store(server))) {
+                throw new DamagedReplicaException(damage.get());
+            }
+            damage.ifPresent(what -> damagedLogs.put(server, what));
+            Recovery.Found found = recovery.lookUpToDamage(group, (position, content) -> {
                 last[0] = LogEntries.timeMillis(content);
                 positions.add(position.index());
             });
             positions.forEach(index -> newer[0] += index > found.committed() ? 1 : 0);
-            if (found.last().index() < 0) {
+            if (found.last().index() < 0 && damage.isEmpty()) {
                 damaged.put(server, "it is empty: it was never filled");
                 return;
             }
@@ -196,21 +210,46 @@ public final class NodeRecovery {
 
     /// The part of [#prepare] for the cluster group.
     public void prepareCluster(UUID successor, Change change) throws IOException {
-        prepareGroup(ClusterImage.CLUSTER_GROUP, successor, 0, Json.bytes(change));
+        prepareGroup(ClusterImage.CLUSTER_GROUP, successor, 0, List.of(Json.bytes(change)));
     }
 
     /// The part of [#prepare] for some of the virtual servers that are held.
     public void prepareServers(UUID successor, Collection<String> servers, long now) throws IOException {
         for (String server : servers) {
-            prepareGroup(server, successor, 1, LogEntries.recovered(now, new SecureRandom()));
+            Optional<LogGap> gap = damagedLogs.containsKey(server) ? gap(server) : Optional.empty();
+            prepareGroup(server, successor, 1, LogGap.recoveryEntries(gap, now, new SecureRandom()));
         }
     }
 
-    private void prepareGroup(String group, UUID successor, int priority, byte[] entry) throws IOException {
+    /// Leaves what is lost for `status` to tell.
+    private Optional<LogGap> gap(String server) throws IOException {
+        try (StoreMemory memory = new StoreMemory();
+                DamageLog _ = DamageLog.open(folder)) {
+            Optional<LogGap> gap = LogGap.find(recovery, store(server), memory, StoreSettings.defaults());
+            gap.ifPresent(lost -> DamageLog.lost(folder.resolve(ReplicaDamage.logItem(server)), lost.loss()));
+            return gap;
+        } catch (DamagedReplicaException e) {
+            throw new IOException(
+                    e.getMessage() + ". Run 'posthouse node rescue', then move " + store(server)
+                            + " away to recover without it",
+                    e);
+        }
+    }
+
+    private Path store(String server) {
+        return folder.resolve("store").resolve(server);
+    }
+
+    /// What is wrong with the log of a replica that is held. A recovery goes on from its store, which may be further.
+    public Optional<String> damagedLog(String server) {
+        return Optional.ofNullable(damagedLogs.get(server));
+    }
+
+    private void prepareGroup(String group, UUID successor, int priority, List<byte[]> entries) throws IOException {
         Node self = image.nodes().get(node);
         Member alone = new Member(
                 held.get(group).replica().self(), self.host(), self.replicationPort(), Member.Role.VOTER, priority);
-        recovery.prepare(new GroupName(group), successor, alone, List.of(entry));
+        recovery.prepare(new GroupName(group), successor, alone, entries);
     }
 
     /// The usable replicas of virtual servers.

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.ImageDigest;
 import org.posthouse.cluster.change.AddressingCommand;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Event;
@@ -83,6 +84,7 @@ class ChangeCostTest {
         var _ = RegistryTable.owner(image, at("nobody"));
         var _ = cluster.delegates.of(image.directory(), user(1));
         var _ = cluster.appPasswords.key(image.registry(), "token");
+        var _ = ImageDigest.of(image);
     }
 
     @Test

@@ -41,7 +41,6 @@ import org.posthouse.mailstore.views.Watchers;
 import org.posthouse.replication.Durable;
 import org.posthouse.replication.Position;
 import org.posthouse.replication.ReplicatedState;
-import org.posthouse.replication.health.DiskCheck;
 import org.posthouse.replication.snapshot.SnapshotBuilder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -102,37 +101,20 @@ public final class StorageGroup implements ReplicatedState {
 
     @Override
     public Position open() throws IOException {
+        return open(true);
+    }
+
+    @Override
+    public Position openAsItIs() throws IOException {
+        return open(false);
+    }
+
+    private Position open(boolean mayRebuild) throws IOException {
         life.writeLock().lock();
         try {
             Files.createDirectories(folder);
             Durable.deleteTree(folder.resolve(LinkedSnapshot.FOLDER));
-            String distrust;
-            try {
-                distrust = openFiles();
-            } catch (IOException | RuntimeException e) {
-                Optional<String> refusal = DiskCheck.refusal(folder);
-                if (refusal.isPresent()) {
-                    closeFiles();
-                    throw new IOException("the disk of " + folder + " rejects writes: " + refusal.get(), e);
-                }
-                if (!(e instanceof IOException || e instanceof IllegalArgumentException)) {
-                    throw e;
-                }
-                LOG.warn("opening {}", folder, e);
-                distrust = String.valueOf(e.getMessage());
-            }
-            if (distrust != null) {
-                LOG.warn(
-                        "The live state in {} is unusable ({}); rebuilding it from the snapshot and the log.",
-                        folder,
-                        distrust);
-                closeFiles();
-                StoreCheckpoint.clear(folder);
-                String still = openFiles();
-                if (still != null) {
-                    throw new IOException("an empty storage group cannot be opened: " + still);
-                }
-            }
+            new StoreOpening(folder, () -> openFiles(false), this::closeFiles).run(mayRebuild);
             return applied;
         } finally {
             life.writeLock().unlock();
@@ -140,7 +122,7 @@ public final class StorageGroup implements ReplicatedState {
     }
 
     /// @return why the state must not be used, or null
-    private String openFiles() throws IOException {
+    private String openFiles(boolean restored) throws IOException {
         segments = new Segments(folder.resolve("segments"));
         index = FormerLayout.open(
                 folder.resolve("index"), from -> new Index(from, memory, settings.flushBytes(), this::syncIfOpen));
@@ -149,6 +131,9 @@ public final class StorageGroup implements ReplicatedState {
             return "the index does not say how far it is";
         }
         meta = value == null ? new Meta() : Meta.decode(value);
+        if (restored) {
+            SegmentTable.pad(index, segments);
+        }
         String shortened = SegmentTable.check(index, segments, meta);
         if (shortened != null) {
             return shortened;
@@ -450,6 +435,11 @@ public final class StorageGroup implements ReplicatedState {
         return deletedBytes.get() >= DELETED_BYTES_MAX;
     }
 
+    @Override
+    public boolean checksItself(Path snapshot, String file) {
+        return StoreCheckpoint.isCheckedBy(folder, snapshot, file);
+    }
+
     /// Whether a copy from another replica shares the segments, so that compacting them would free nothing.
     public boolean beingReplaced() {
         return WorkingCopy.exists(folder);
@@ -468,10 +458,10 @@ public final class StorageGroup implements ReplicatedState {
         try {
             closeFiles();
             StoreCheckpoint.restore(from, folder);
-            String distrust = openFiles();
-            if (distrust != null || meta.applied.index() > position.index()) {
-                throw new IOException("the snapshot in " + from + " cannot be used: "
-                        + (distrust != null ? distrust : "it is at " + meta.applied + ", not " + position));
+            new StoreOpening(folder, () -> openFiles(true), this::closeFiles).run(false);
+            if (meta.applied.index() > position.index()) {
+                throw new IOException(
+                        "the snapshot in " + from + " cannot be used: it is at " + meta.applied + ", not " + position);
             }
             meta.applied = position;
             applied = position;

@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.posthouse.testkit.MachineCluster;
+import org.posthouse.wire.damage.DamageLog;
 
 /// Looks at one machine's replica of `vs1` from outside: its status, its files and its node's log.
 public record ReplicaProbe(MachineCluster cluster, String node) {
@@ -65,10 +66,8 @@ public record ReplicaProbe(MachineCluster cluster, String node) {
         throw new IOException(node + " has no log of " + SERVER);
     }
 
-    List<Path> quarantined() throws IOException {
-        return list(path("raft")).stream()
-                .filter(folder -> folder.getFileName().toString().contains(".quarantined-"))
-                .toList();
+    boolean foundDamage() {
+        return Files.exists(path(DamageLog.FILE));
     }
 
     /// Oldest first. Only the last may be open.

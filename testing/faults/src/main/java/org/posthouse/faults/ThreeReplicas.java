@@ -89,7 +89,7 @@ public final class ThreeReplicas {
                         "%s serves all %d messages from its own disk",
                         replica.node(),
                         verdict.found());
-        campaign.report().expect(replica.quarantined().isEmpty(), "%s has quarantined nothing", replica.node());
+        campaign.report().expect(!replica.foundDamage(), "%s has found no damage", replica.node());
     }
 
     /// Polls at a steady pace, to catch a copy in the middle. An error counts as "not yet".

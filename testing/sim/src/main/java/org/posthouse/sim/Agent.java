@@ -139,6 +139,10 @@ final class Agent {
         }
     }
 
+    void watchDamage() {
+        hosted.values().forEach(Hosted::watchDamage);
+    }
+
     // ---- what this node knows
 
     NodeView view() {
@@ -150,7 +154,8 @@ final class Agent {
                 replicas(),
                 peers(),
                 heartbeats.seenOpen(image()),
-                acknowledged());
+                acknowledged(),
+                false);
     }
 
     private SortedMap<String, ReplicaView> replicas() {

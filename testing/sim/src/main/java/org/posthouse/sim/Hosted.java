@@ -6,6 +6,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.OpenEpoch;
+import org.posthouse.cluster.coordinator.Dependence;
 import org.posthouse.cluster.heartbeat.Facts;
 import org.posthouse.cluster.node.Coverage;
 import org.posthouse.cluster.node.ReplicaView;
@@ -73,11 +74,27 @@ final class Hosted {
         close();
         RaftDisk disk = agent.node().mended(name);
         if (disk != null
+                && !mustGo(disk)
                 && !agent.node().disk().full
                 && !agent.node().disk().discarded.contains(name)) {
             begin(disk);
         }
         return member != null;
+    }
+
+    /// Takes a replica with a damaged index out of service, as `ReplicaDamage` does.
+    void watchDamage() {
+        if (member != null && !failed && mustGo(member.disk)) {
+            agent.node().world.tally.add("damaged indexes given up");
+            member.fail();
+        }
+    }
+
+    private boolean mustGo(RaftDisk disk) {
+        SimNode node = agent.node();
+        return disk.indexDamaged
+                && !node.world.makes(Mistake.DAMAGE_ONLY_LOGGED)
+                && Dependence.canSpare(agent.image(), agent.heartbeats().facts(node.mono()), name, node.name);
     }
 
     /// Ends what is here, and deletes it.

@@ -71,6 +71,8 @@ enum Mistake {
     SURVIVORS_ASSUMED_CONNECTED,
     /// Operators are advised to give up any node that is down.
     ADVISES_WIPING_ANY_NODE,
+    /// A replica that finds its index damaged stays in service.
+    DAMAGE_ONLY_LOGGED,
     /// The source of a move goes on serving the user.
     MOVES_WITHOUT_FREEZING,
     /// What arrived between the copy and the freeze is not sent.

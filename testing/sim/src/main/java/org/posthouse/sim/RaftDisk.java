@@ -20,6 +20,9 @@ final class RaftDisk {
     private int committed;
     /// Whether it is a witness', which has no state.
     final boolean witness;
+
+    /// Whether the replica has found damage in its index that only a refill heals.
+    boolean indexDamaged;
     private int snapshot;
     private boolean overLimit;
     private boolean voteEmptied;

@@ -47,6 +47,7 @@ final class SimDuties {
     }
 
     private void step() {
+        agent.watchDamage();
         DutyMachine.Input input = new DutyMachine.Input(List.copyOf(results), agent.view());
         results.clear();
         for (DutyEffect effect : machine.step(input, node.mono())) {

@@ -10,9 +10,9 @@ import org.posthouse.cluster.coordinator.Dependence;
 import org.posthouse.cluster.coordinator.Survival;
 import org.posthouse.cluster.heartbeat.Facts;
 
-/// Takes `status` at its word. In a whole cluster some connections are broken and perhaps a node is lost. Then any node
-/// is asked, another is lost, and all that was said to survive this must take writes. The disk of each dead node that
-/// `status` says may be given up is wiped.
+/// Takes `status` at its word. In a whole cluster some connections are broken, and perhaps a node is lost or finds its
+/// indexes damaged. Then any node is asked, another is lost, and all that was said to survive this must take writes,
+/// and not on a damaged heir. The disk of each dead node that `status` says may be given up is wiped.
 final class StatusCheck {
     /// What `status` may take to notice a broken connection, and some more.
     private static final long NOTICED_MILLIS = 6_000;
@@ -21,6 +21,9 @@ final class StatusCheck {
     private static final long TAKEN_OVER_MILLIS = 30_000;
 
     private static final long LOOK_MILLIS = 250;
+
+    /// What `status` may take to hear of damage that a replica has found.
+    private static final int TOLD_MILLIS = 600;
 
     private final World world;
 
@@ -42,6 +45,9 @@ final class StatusCheck {
             lose(anyRunning());
         }
         settleAndFollowAdvice();
+        if (world.random.nextInt(3) == 0) {
+            damageIndexes(anyRunning());
+        }
         Status status = ask();
         SimNode next = anyRunning();
         List<String> said = status.image().virtualServers().values().stream()
@@ -49,7 +55,12 @@ final class StatusCheck {
                 .map(VirtualServer::name)
                 .toList();
         lose(next);
-        said.forEach(server -> checkSurvives(server, next));
+        for (String server : said) {
+            checkSurvives(server, next);
+            if (status.image().virtualServers().get(server).permission().owner().equals(next.name)) {
+                checkHeirWasWhole(server);
+            }
+        }
         settleAndFollowAdvice();
     }
 
@@ -62,6 +73,27 @@ final class StatusCheck {
     private void lose(SimNode node) {
         world.story.tell(() -> "*** " + node + " loses power, and stays away");
         node.cutPower();
+    }
+
+    private void damageIndexes(SimNode node) {
+        world.story.tell(() -> "*** " + node + " finds its indexes damaged");
+        node.disk()
+                .groups
+                .forEach((group, disk) ->
+                        disk.indexDamaged = !disk.witness && !group.equals(ClusterImage.CLUSTER_GROUP));
+        world.time.runUntil(world.time.now() + TOLD_MILLIS + world.random.nextInt(3 * TOLD_MILLIS));
+    }
+
+    private void checkHeirWasWhole(String server) {
+        RaftDisk disk = world.nodes
+                .get(world.stores.owner(server).orElseThrow().node())
+                .disk()
+                .groups
+                .get(server);
+        Violation.unless(
+                disk == null || !disk.indexDamaged,
+                Invariant.LOSS_SURVIVED_AS_SAID,
+                server + " was said to be safe, and is served from a damaged index");
     }
 
     private Status ask() {

@@ -28,6 +28,7 @@ class StatusSimulationTest {
         assertThat(List.of(
                         "blocked ports",
                         "one-way links",
+                        "damaged indexes given up",
                         "losses survived as said",
                         "nodes wiped as advised",
                         "nodes said to be needed"))
@@ -38,6 +39,7 @@ class StatusSimulationTest {
     @ParameterizedTest
     @CsvSource({
         "SAFE_BY_HEARTBEATS, LOSS_SURVIVED_AS_SAID",
+        "DAMAGE_ONLY_LOGGED, LOSS_SURVIVED_AS_SAID",
         "SURVIVORS_ASSUMED_CONNECTED, LOSS_SURVIVED_AS_SAID",
         "ADVISES_WIPING_ANY_NODE, ADVICE_LOSES_NO_MAIL"
     })

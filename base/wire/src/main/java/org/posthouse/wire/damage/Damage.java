@@ -1,5 +1,8 @@
 package org.posthouse.wire.damage;
 
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.Locale;
+
 /// Damage that a node or front end has found in its own folder.
 ///
 /// @param item a file or folder relative to that folder; for a part of a file, a made-up name below it
@@ -10,9 +13,17 @@ public record Damage(String item, State state, String detail, long at) {
     public enum State {
         /// It is still damaged.
         DAMAGED,
-        /// It was repaired or rebuilt, and nothing of value is lost.
+        /// It was repaired, and nothing of value is lost.
         REPAIRED,
+        /// A whole replica was rebuilt or refilled because of it. Nothing is lost, but once is enough for a warning.
+        REBUILT,
         /// The process went on without what it held.
-        LOST
+        LOST;
+
+        /// In lower case.
+        @JsonValue
+        public String text() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 }

@@ -50,7 +50,7 @@ public final class DamageLog implements AutoCloseable {
         return OPEN.computeIfAbsent(folder.toAbsolutePath().normalize(), DamageLog::new);
     }
 
-    /// Reports damage that lasts until it is reported as [#repaired], [#lost] or [#gone]. Does not touch the disk, and
+    /// Reports damage that lasts until it is reported in another state, or as [#gone]. Does not touch the disk, and
     /// a repeated report costs nothing.
     public static void damaged(Path item, String detail) {
         report(item, State.DAMAGED, detail);
@@ -58,6 +58,10 @@ public final class DamageLog implements AutoCloseable {
 
     public static void repaired(Path item, String detail) {
         report(item, State.REPAIRED, detail);
+    }
+
+    public static void rebuilt(Path item, String detail) {
+        report(item, State.REBUILT, detail);
     }
 
     public static void lost(Path item, String detail) {
@@ -72,7 +76,7 @@ public final class DamageLog implements AutoCloseable {
     private static void report(Path item, State state, String detail) {
         boolean news = of(item).map(log -> log.add(new Damage(log.relative(item).toString(), state, detail, now())))
                 .orElse(true);
-        if (news && state == State.REPAIRED) {
+        if (news && (state == State.REPAIRED || state == State.REBUILT)) {
             LOG.warn("{} was damaged. {}", item, detail);
         } else if (news) {
             LOG.error("{} is damaged. {}", item, detail);
@@ -91,6 +95,13 @@ public final class DamageLog implements AutoCloseable {
 
     private Path relative(Path item) {
         return folder.relativize(item.toAbsolutePath().normalize());
+    }
+
+    /// The present entries of the process that a folder belongs to. Looks at the disk only if there are any.
+    public static List<Damage> entriesOf(Path folder) {
+        Optional<DamageLog> log = of(folder);
+        log.ifPresent(DamageLog::refresh);
+        return log.map(DamageLog::entries).orElse(List.of());
     }
 
     /// Oldest first. Never waits for the disk.

@@ -55,7 +55,7 @@ class DamageLogTest {
     @Test
     void oldEntriesExpire() throws IOException {
         Files.writeString(folder.resolve(DamageLog.FILE), """
-                [{"item": "a", "state": "LOST", "detail": "Gone.", "at": 1000}]""");
+                [{"item": "a", "state": "lost", "detail": "Gone.", "at": 1000}]""");
         try (DamageLog log = DamageLog.open(folder)) {
             assertThat(lines(log)).containsExactly("LOST a");
             log.refresh();

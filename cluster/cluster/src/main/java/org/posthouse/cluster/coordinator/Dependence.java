@@ -34,6 +34,14 @@ public final class Dependence {
         return groups;
     }
 
+    /// Whether a virtual server would go on without its replica on a node. A damaged replica stays in service until
+    /// then, since it can still vote, and the virtual server is not safe meanwhile anyway.
+    public static boolean canSpare(ClusterImage image, Facts facts, String group, String node) {
+        return image.replicas(group)
+                .filter(set -> set.on(node) && !depends(new Connectivity(image, facts), group, set, node))
+                .isPresent();
+    }
+
     private static boolean depends(Connectivity connectivity, String group, ReplicaSet set, String node) {
         boolean leaving = set.change().stream()
                 .flatMap(change -> change.removed().stream())

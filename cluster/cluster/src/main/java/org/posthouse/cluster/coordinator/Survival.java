@@ -112,6 +112,13 @@ public record Survival(boolean survives, String reason) {
     /// reaches. Where too few remain anyway, only a takeover in shared mode depends on that.
     private static Optional<String> inClusterGroup(Connectivity connectivity, VirtualServer server, String heir) {
         String group = ClusterImage.CLUSTER_GROUP;
+        if (connectivity
+                .facts()
+                .membership(group, heir)
+                .map(Facts.Membership::failed)
+                .orElse(true)) {
+            return Optional.of("its heir " + heir + " has no working copy of the configuration");
+        }
         if (connectivity.leader(group).isPresent() && !connectivity.getsEntries(group, heir)) {
             return Optional.of("its heir " + heir + " gets no changes of the configuration"
                     + connectivity.blocked(group, heir).map(cut -> ": " + cut).orElse(" yet"));

@@ -19,6 +19,9 @@ public final class DutyMachine {
     /// A node steps so often, and at once when something changed or an effect ended.
     public static final long STEP_MILLIS = 200;
 
+    /// A replica that fails again within this time is not reopened, but made anew.
+    public static final long REOPEN_AGAIN_MILLIS = 600_000;
+
     /// The timeout for fetching the image doubles with each failure, so that a slow cluster group is still heard.
     private static final long FETCH_MILLIS_MIN = 500;
 
@@ -60,7 +63,10 @@ public final class DutyMachine {
         NodeView node = input.node();
         input.results().forEach(result -> group(result.effect().group()).note(result));
         SortedMap<String, Duty> due = new TreeMap<>();
-        NodeDecisions.duties(node.image(), local(node, now)).forEach(duty -> due.put(duty.group(), duty));
+        NodeDecisions.Local local = local(node, now);
+        List<Duty> duties =
+                node.imageInDoubt() ? NodeDecisions.dutiesInDoubt(local) : NodeDecisions.duties(node.image(), local);
+        duties.forEach(duty -> due.put(duty.group(), duty));
 
         List<DutyEffect> effects = new ArrayList<>();
         for (Result result : input.results()) {
@@ -129,7 +135,7 @@ public final class DutyMachine {
         /// Whether an `Open` is undecided: its room is taken already.
         private boolean opening;
         /// A failed disk may work again, so a replica is opened once more. What fails twice is made anew.
-        private boolean reopened;
+        private long reopenedAt = NEVER;
 
         private int moveTries;
         private String logged = "";
@@ -194,11 +200,13 @@ public final class DutyMachine {
                 case DutyEffect.FetchImage _ -> succeeded ? confirmed(due) : pause(now + PAUSE_MILLIS);
                 case DutyEffect.FindReplica _ -> succeeded ? then(new DutyEffect.CheckDisk(name)) : reportLost(node);
                 case DutyEffect.CheckDisk _ ->
-                    succeeded ? diskWorks(node) : diskFails(result.failure().orElseThrow(), now);
+                    succeeded
+                            ? diskWorks(node, now)
+                            : diskFails(result.failure().orElseThrow(), now);
                 case DutyEffect.Reopen _ -> succeeded ? end(result, now) : reportLost(node);
                 case DutyEffect.PutAside _
                 when succeeded -> {
-                    reopened = false;
+                    reopenedAt = NEVER;
                     yield duty instanceof Duty.Form form ? form(form, node) : end(result, now);
                 }
                 case DutyEffect.TakeOver _ -> succeeded ? end(result, now) : notTakenOver(result, node, now);
@@ -245,21 +253,21 @@ public final class DutyMachine {
                     .map(own -> new DutyEffect.Form(name, own.incarnation(), form.seats(), witness));
         }
 
-        private Optional<DutyEffect> diskWorks(NodeView node) {
+        private Optional<DutyEffect> diskWorks(NodeView node, long now) {
             if (duty instanceof Duty.Join join) {
-                reopened = false;
+                reopenedAt = NEVER;
                 return then(new DutyEffect.Join(name, join.incarnation(), Witness.is(node.image(), node.node())));
             }
-            if (reopened) {
+            if (now - reopenedAt < REOPEN_AGAIN_MILLIS) {
                 return reportLost(node);
             }
-            reopened = true;
+            reopenedAt = now;
             return then(new DutyEffect.Reopen(name));
         }
 
         /// A replica that cannot be opened for lack of disk or memory is not lost, and has not used up its try.
         private Optional<DutyEffect> diskFails(String reason, long now) {
-            reopened = false;
+            reopenedAt = NEVER;
             pausedUntil = now + DISK_AGAIN_MILLIS;
             return logOnce(true, "no replica can run here, " + reason);
         }

@@ -90,6 +90,24 @@ public final class NodeDecisions {
         return duties;
     }
 
+    /// What a node does while its image is wrong: it opens, changes and deletes nothing, and gives away what it leads.
+    public static List<Duty> dutiesInDoubt(Local local) {
+        String reason = "the configuration on " + local.node() + " is damaged";
+        List<Duty> duties = new ArrayList<>();
+        local.groups().forEach((group, state) -> {
+            List<String> to = state.members().stream()
+                    .filter(seat -> seat.priority() > 0 && !seat.node().equals(local.node()))
+                    .map(Seat::node)
+                    .toList();
+            if (state.sharing()) {
+                duties.add(new Duty.Release(group, reason));
+            } else if (state.leading() && !to.isEmpty()) {
+                duties.add(new Duty.HandOver(group, to, false, reason));
+            }
+        });
+        return duties;
+    }
+
     /// The configuration that the image wants for a group. A replica that is to be added is left out until its node
     /// has joined: it could not be reached.
     public static List<Seat> wanted(ClusterImage image, String group, SortedMap<String, Facts.Heartbeat> peers) {

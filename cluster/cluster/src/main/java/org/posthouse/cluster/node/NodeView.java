@@ -13,6 +13,7 @@ import org.posthouse.cluster.heartbeat.Facts;
 /// @param peers see [HeartbeatExchange#peers]
 /// @param seenOpen see [HeartbeatExchange#seenOpen]
 /// @param acknowledged see [NodeLease#acknowledged]
+/// @param imageInDoubt whether the image differs from the majority's, and has not been replaced yet
 public record NodeView(
         String node,
         int incarnation,
@@ -21,4 +22,5 @@ public record NodeView(
         SortedMap<String, ReplicaView> replicas,
         SortedMap<String, Facts.Heartbeat> peers,
         SortedSet<String> seenOpen,
-        boolean acknowledged) {}
+        boolean acknowledged,
+        boolean imageInDoubt) {}

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.GroupState;
 import org.posthouse.cluster.Node;
@@ -59,6 +60,19 @@ public final class GroupRecovery {
                 .toList();
     }
 
+    /// The replicas that are out of service on nodes that are up and have their disks. The last resort, if only the log
+    /// of one is damaged.
+    public static List<Replica> outOfService(ClusterImage image, VirtualServer server) {
+        return server.replicas().voters().stream()
+                .filter(replica -> replica.lost() && !Witness.is(image, replica))
+                .filter(replica -> Quorum.lives(
+                        image,
+                        NOTHING_HEARD,
+                        server.name(),
+                        new Replica(replica.node(), replica.incarnation(), replica.role())))
+                .toList();
+    }
+
     public static Decision decide(ClusterImage image, RecoverGroup command) {
         VirtualServer server = image.virtualServers().get(command.virtualServer());
         if (server == null) {
@@ -70,7 +84,8 @@ public final class GroupRecovery {
         }
         List<Replica> survivors = survivors(image, server);
         boolean empty = command.survivor().isEmpty();
-        if (empty && survivors.stream().anyMatch(replica -> replica.role() != Replica.Role.ADDING)) {
+        boolean filled = survivors.stream().anyMatch(replica -> replica.role() != Replica.Role.ADDING);
+        if (empty && filled) {
             return Decision.refused("a replica of " + server.name() + " is up: recover from that");
         }
         Optional<String> node = empty
@@ -79,7 +94,7 @@ public final class GroupRecovery {
                         .map(Node::name)
                         .min(Comparator.comparing(name -> !Room.on(image, name, server)))
                         .or(() -> pausedBySwitch(image, server))
-                : survivors.stream()
+                : Stream.concat(survivors.stream(), filled ? Stream.empty() : outOfService(image, server).stream())
                         .map(Replica::node)
                         .filter(command.survivor()::equals)
                         .findFirst();

@@ -22,6 +22,7 @@ class DutyMachineTest extends ModelStories {
     private SortedMap<String, ReplicaView> replicas;
     private String self = "n1";
     private long now;
+    private boolean inDoubt;
 
     @BeforeEach
     void begin() {
@@ -36,7 +37,7 @@ class DutyMachineTest extends ModelStories {
 
     private List<DutyEffect> step(Result... results) {
         var peers = cluster.nodes.get(self).heartbeats.peers(cluster.now);
-        NodeView view = new NodeView(self, 1, 100_000, cluster.image, replicas, peers, new TreeSet<>(), true);
+        NodeView view = new NodeView(self, 1, 100_000, cluster.image, replicas, peers, new TreeSet<>(), true, inDoubt);
         return machine.step(new DutyMachine.Input(List.of(results), view), now);
     }
 
@@ -165,5 +166,14 @@ class DutyMachineTest extends ModelStories {
         }
         assertThat(submitted(fail(step(), DutyEffect.Transfer.class)))
                 .isEqualTo(new Command.GiveUpMove("vs1", heir, "it did not take over when asked 3 times: no"));
+    }
+
+    @Test
+    void aNodeWithAWrongImageHandsOverInsteadOfOpening() {
+        lead(replicas.get("vs1").members(), Optional.empty());
+        inDoubt = true;
+        assertThat(step()).singleElement().isInstanceOfSatisfying(DutyEffect.Transfer.class, transfer -> assertThat(
+                        server("vs1").permission().heir())
+                .contains(transfer.to().node()));
     }
 }

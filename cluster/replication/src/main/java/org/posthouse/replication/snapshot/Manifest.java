@@ -6,7 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.CRC32C;
+import org.posthouse.replication.DamagedReplicaException;
 import org.posthouse.replication.MemberId;
 import org.posthouse.replication.Position;
 import org.posthouse.replication.ReplicatedState;
@@ -24,6 +26,10 @@ import org.posthouse.replication.ReplicatedState;
 /// @param files what it consists of
 public record Manifest(Position position, List<ReplicatedState.CheckpointFile> files) {
     public static final String NAME = "MANIFEST";
+
+    /// The same bytes once more. Earlier releases wrote none.
+    public static final String COPY = "MANIFEST.copy";
+
     private static final String FORMAT = "posthouse-snapshot 1";
 
     public byte[] encode() {
@@ -76,8 +82,20 @@ public record Manifest(Position position, List<ReplicatedState.CheckpointFile> f
         }
     }
 
+    /// @throws DamagedReplicaException if neither copy can be read
     public static Manifest read(Path folder) throws IOException {
-        return decode(Files.readAllBytes(folder.resolve(NAME)));
+        Optional<Manifest> first = readFile(folder.resolve(NAME));
+        return (first.isPresent() ? first : readFile(folder.resolve(COPY)))
+                .orElseThrow(() -> new DamagedReplicaException(folder.resolve(NAME) + " is missing or corrupt"));
+    }
+
+    static Optional<Manifest> readFile(Path file) throws IOException {
+        try {
+            return Optional.of(decode(Files.readAllBytes(file)));
+        } catch (IOException e) {
+            SnapshotCheck.requireDamage(e);
+            return Optional.empty();
+        }
     }
 
     /// A name that stays inside the folder it is resolved in: this one may have come over the network.
@@ -88,7 +106,8 @@ public record Manifest(Position position, List<ReplicatedState.CheckpointFile> f
                 || path.isAbsolute()
                 || !path.normalize().equals(path)
                 || path.startsWith("..")
-                || name.equals(NAME)) {
+                || name.equals(NAME)
+                || name.equals(COPY)) {
             throw new IOException("invalid snapshot file name: '" + name + "'");
         }
         return name;

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import org.posthouse.replication.Durable;
 import org.posthouse.replication.GroupName;
 import org.posthouse.replication.MemberId;
 import org.posthouse.replication.ReplicatedState;
@@ -99,7 +100,13 @@ public final class SnapshotFetch {
         for (ReplicatedState.CheckpointFile file : manifest.files()) {
             obtain(incoming, manifest.position().index(), file, ours);
         }
-        Snapshots.Whole whole = snapshots.complete(incoming, manifest);
+        Snapshots.Whole whole;
+        try {
+            whole = snapshots.complete(incoming, manifest);
+        } catch (IOException e) {
+            Durable.deleteTree(incoming); // It may have been a force that failed.
+            throw e;
+        }
         LOG.info(
                 "{}: received the snapshot at {}: {} bytes fetched, {} reused",
                 group,
@@ -159,7 +166,7 @@ public final class SnapshotFetch {
             Files.delete(target);
         }
         Path own = ours.get(file);
-        if (own != null && matches(own, file)) {
+        if (own != null && Files.exists(own) && matches(own, file)) {
             Files.createLink(target, own);
             reusedBytes += file.length();
             return;
@@ -188,7 +195,12 @@ public final class SnapshotFetch {
                     copy(in, out, file.length() - at);
                 }
             }
-            out.force(true);
+            try {
+                out.force(true);
+            } catch (IOException e) {
+                Files.delete(part); // A second force would succeed, and bring nothing to disk.
+                throw e;
+            }
         }
     }
 
@@ -212,7 +224,7 @@ public final class SnapshotFetch {
         }
     }
 
-    private static boolean matches(Path path, ReplicatedState.CheckpointFile file) throws IOException {
+    static boolean matches(Path path, ReplicatedState.CheckpointFile file) throws IOException {
         return Files.size(path) == file.length() && crc32c(path) == file.crc32c();
     }
 

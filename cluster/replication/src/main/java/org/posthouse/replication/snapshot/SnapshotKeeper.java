@@ -131,7 +131,7 @@ public final class SnapshotKeeper implements Keeper {
                 !backlog.upToDate() && bytes.get() >= limits.snapshots().bytes() / 4;
         boolean due = logIsLarge
                 || backlogApplied
-                || replica.wantsSnapshot()
+                || outdated()
                 || entries.get() >= limits.snapshots().entries() * share
                 || bytes.get() >= limits.snapshots().bytes() * share
                 || (entries.get() > 0
@@ -147,6 +147,11 @@ public final class SnapshotKeeper implements Keeper {
                 }
             });
         }
+    }
+
+    /// Whether one is due even without new entries.
+    private boolean outdated() {
+        return replica.wantsSnapshot() || snapshots.isDamaged();
     }
 
     /// Purges what a transfer that has ended meanwhile had held.
@@ -194,7 +199,7 @@ public final class SnapshotKeeper implements Keeper {
         boolean behind = (running.getInfo().getLifeCycleState() == LifeCycle.State.STARTING || !backlog.upToDate())
                 && replica.applied().index() > snapshots.newestIndex();
         // Ratis also refuses if no entry was applied since the last snapshot.
-        if ((behind || replica.wantsSnapshot()) && running.getStateMachine() instanceof GroupMachine machine) {
+        if ((behind || outdated()) && running.getStateMachine() instanceof GroupMachine machine) {
             machine.checkpointBetweenEntries();
             return;
         }

@@ -10,6 +10,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,12 +25,15 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.posthouse.replication.DamagedReplicaException;
 import org.posthouse.replication.Durable;
 import org.posthouse.replication.GroupName;
 import org.posthouse.replication.Position;
 import org.posthouse.replication.RaftMeta;
+import org.posthouse.replication.ReplicatedState;
 import org.posthouse.replication.ReplicatedState.CheckpointFile;
 import org.posthouse.wire.AtomicFiles;
+import org.posthouse.wire.damage.DamageLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,6 +73,9 @@ public final class Snapshots implements AutoCloseable {
     /// Of the snapshots made since the start, by folder.
     private final Map<Path, Set<CheckpointFile>> links = new ConcurrentHashMap<>();
 
+    /// Snapshots without a manifest. They may hold the only copy of the state, and stay until there is a new one.
+    private final List<Whole> unreadable = new ArrayList<>();
+
     /// Folders for [#cleanUp] to recycle or delete.
     private final Queue<Reusable> retired = new ConcurrentLinkedQueue<>();
 
@@ -77,6 +84,7 @@ public final class Snapshots implements AutoCloseable {
     private volatile long newestBytes;
     private volatile Whole newest;
     private volatile boolean closed;
+    private volatile Whole damaged; // null unless the newest is
     private volatile long newestAt = System.nanoTime();
 
     private Snapshots(GroupName group, Path folder, Duration sendHold) {
@@ -109,9 +117,9 @@ public final class Snapshots implements AutoCloseable {
         try {
             Manifest manifest = Manifest.read(entry);
             put(manifest, entry);
-        } catch (IOException e) {
-            LOG.warn("{}: removing incomplete snapshot {}: {}", group, entry, e.toString());
-            Durable.deleteTree(entry);
+        } catch (DamagedReplicaException e) {
+            LOG.warn("{}: ignoring the snapshot {}: {}", group, entry, e.getMessage());
+            unreadable.add(new Whole(Position.START, entry));
         }
     }
 
@@ -160,7 +168,10 @@ public final class Snapshots implements AutoCloseable {
         if (reused == null) {
             reused = new Reusable(Files.createDirectory(scratch()), Set.of());
         }
-        return new SnapshotBuilder(reused.folder(), reused.links(), newest().map(Whole::folder));
+        return new SnapshotBuilder(
+                reused.folder(),
+                reused.links(),
+                newest().filter(_ -> !isDamaged()).map(Whole::folder));
     }
 
     /// Does nothing to one that was completed.
@@ -192,6 +203,38 @@ public final class Snapshots implements AutoCloseable {
         }
     }
 
+    /// The configuration that was applied last, if any was since the start.
+    public Optional<LogEntryProto> configuration() {
+        return Optional.ofNullable(configuration);
+    }
+
+    /// Verifies the newest. If it is damaged, a new one is due, which inherits nothing from it.
+    public void scrub(ReplicatedState replica) throws IOException {
+        Whole checked = newest;
+        if (checked == null) {
+            return;
+        }
+        try {
+            SnapshotCheck.verifyComplete(checked.folder(), name -> replica.checksItself(checked.folder(), name));
+        } catch (DamagedReplicaException e) {
+            lock.lock();
+            try {
+                if (!closed && checked.equals(newest)) {
+                    links.clear();
+                    Optional.ofNullable(spare.getAndSet(null)).ifPresent(retired::add);
+                    DamageLog.damaged(checked.folder(), e.getMessage() + ". The next snapshot replaces it.");
+                    damaged = checked;
+                }
+            } finally {
+                lock.unlock();
+            }
+        }
+    }
+
+    boolean isDamaged() {
+        return damaged != null;
+    }
+
     /// A new empty folder for a checkpoint.
     public Path making(long attempt) throws IOException {
         checkOpen();
@@ -217,9 +260,11 @@ public final class Snapshots implements AutoCloseable {
     }
 
     /// The same. It replaces one at the same position, whose files may have been compacted or repaired since.
-    Whole complete(SnapshotBuilder files, Position position) throws IOException {
+    public Whole complete(SnapshotBuilder files, Position position) throws IOException {
         Manifest manifest = new Manifest(position, files.finish());
-        AtomicFiles.write(files.folder().resolve(Manifest.NAME), manifest.encode());
+        byte[] encoded = manifest.encode();
+        AtomicFiles.write(files.folder().resolve(Manifest.COPY), encoded, AtomicFiles.Sync.CONTENT);
+        AtomicFiles.write(files.folder().resolve(Manifest.NAME), encoded);
         lock.lock();
         try {
             checkOpen();
@@ -237,6 +282,13 @@ public final class Snapshots implements AutoCloseable {
             links.put(target, files.linked());
             Optional.ofNullable(spare.getAndSet(null)).ifPresent(retired::add);
             put(manifest, target);
+            while (!unreadable.isEmpty()) {
+                retire(unreadable.removeLast());
+            }
+            if (damaged != null) {
+                DamageLog.repaired(damaged.folder(), "A new snapshot has replaced it.");
+                damaged = null;
+            }
             return newest;
         } finally {
             lock.unlock();
@@ -263,6 +315,7 @@ public final class Snapshots implements AutoCloseable {
         lock.lock();
         try {
             closed = true;
+            DamageLog.gone(folder);
         } finally {
             lock.unlock();
         }
@@ -356,7 +409,7 @@ public final class Snapshots implements AutoCloseable {
                 throw new IOException("group " + group + " has no snapshot here");
             }
             sending.put(now.position().index(), System.nanoTime());
-            return Files.readAllBytes(now.folder().resolve(Manifest.NAME));
+            return Manifest.read(now.folder()).encode();
         } finally {
             lock.unlock();
         }

@@ -20,6 +20,7 @@ import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.SharedStorage;
 import org.posthouse.monitoring.Activity;
 import org.posthouse.monitoring.Costs;
+import org.posthouse.monitoring.DamageTroubles;
 import org.posthouse.monitoring.Trouble;
 import org.posthouse.services.health.ReplicaTroubles;
 import org.posthouse.services.health.SiteTroubles;
@@ -71,6 +72,8 @@ public final class StatusText {
         Activity activity = Activity.in(status);
         text.append(costs(activity.costs()));
         text.append(scrub(status));
+        DamageTroubles.repairs(activity.processes())
+                .ifPresent(line -> text.append('\n').append(wrapped("", "  ", line)));
         text.append(backup(activity.backup()));
         return text.append(validation(cluster.path("validation"))).toString();
     }

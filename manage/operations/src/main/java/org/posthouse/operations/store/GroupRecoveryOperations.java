@@ -5,6 +5,7 @@ import static org.posthouse.operations.Op.Trait.CHANGE;
 import static org.posthouse.operations.Op.Trait.TASK;
 import static org.posthouse.operations.Op.Trait.TEXT;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -12,12 +13,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.posthouse.agent.StatusReport;
+import org.posthouse.agent.damage.ReplicaDamage;
 import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.change.RecoverGroup;
 import org.posthouse.cluster.recovery.GroupRecovery;
+import org.posthouse.monitoring.Activity;
+import org.posthouse.monitoring.Reading;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.Op;
@@ -25,8 +29,10 @@ import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.Failures;
+import org.posthouse.operations.client.MonitoringClient;
 import org.posthouse.operations.client.StatusQuery;
 import org.posthouse.operations.cluster.GroupOperations;
+import org.posthouse.wire.damage.Damage;
 
 /// `group recover`, which brings back a virtual server that has lost most of its replicas.
 @Topic(name = "group")
@@ -46,7 +52,8 @@ public final class GroupRecoveryOperations {
             is = {CHANGE, TASK, TEXT},
             help = {
                 "Bring a virtual server back that has lost most of its replicas for good: from the surviving one,"
-                        + " or else from the backup. The other virtual servers are not disturbed.",
+                        + " even if its log is damaged, or else from the backup."
+                        + " The other virtual servers are not disturbed.",
                 "Without --yes it only says what would be lost. If a lost node can come back, waiting loses nothing."
             })
     record Recover(
@@ -71,6 +78,11 @@ public final class GroupRecoveryOperations {
                 throw Failures.refused("a replica of " + name + " survives on "
                         + survivor.get().node() + ": leave out --empty");
             }
+            Optional<Recovered> fromStore =
+                    survivor.isEmpty() && !empty ? fromStore(call, image, server) : Optional.empty();
+            if (fromStore.isPresent()) {
+                return fromStore.get();
+            }
             boolean restores = survivor.isEmpty() && !empty;
             if (restores && BackupStatus.Field.TARGET.entry(image).isEmpty()) {
                 throw Failures.refused("no replica of " + name + " is up, and backups are not set up. Bring one of its"
@@ -78,19 +90,58 @@ public final class GroupRecoveryOperations {
                         + " --in-place --from'");
             }
             String node = survivor.map(StatusReport.ReplicaStatus::node).orElse("");
-            List<String> givenUp = server.replicas().replicas().stream()
+            call.announce(
+                    loss(image, survivor, givenUp(server, node), restores ? RestoreOperations.newestPoint(call) : ""));
+            return finish(call, server, node, restores);
+        }
+
+        /// Goes on from a replica that is out of service only because its log is damaged, if there is one.
+        private Optional<Recovered> fromStore(Invocation call, ClusterImage image, VirtualServer server)
+                throws IOException {
+            List<String> nodes = GroupRecovery.outOfService(image, server).stream()
                     .map(Replica::node)
-                    .filter(other -> !other.equals(node))
+                    .toList();
+            if (nodes.isEmpty()) {
+                return Optional.empty();
+            }
+            JsonNode status = MonitoringClient.complete(call.control().status(), call.control());
+            String item = ReplicaDamage.logItem(
+                    ClusterControl.virtualServer(status, name).path("storage").asText());
+            for (Reading node : Activity.in(status).processes()) {
+                for (Damage damage : nodes.contains(node.process()) ? node.damage() : List.<Damage>of()) {
+                    if (damage.item().equals(item) && damage.state() == Damage.State.DAMAGED) {
+                        List<String> others = givenUp(server, node.process());
+                        call.announce(name + " goes on from its store on " + node.process()
+                                + ", whose log is damaged.\n- "
+                                + damage.detail().substring(damage.detail().lastIndexOf("LOST"))
+                                + (others.isEmpty()
+                                        ? ""
+                                        : "\n- The replicas on " + String.join(", ", others)
+                                                + " are given up, with the mail that only they had."));
+                        return Optional.of(finish(call, server, node.process(), false));
+                    }
+                }
+            }
+            return Optional.empty();
+        }
+
+        private static List<String> givenUp(VirtualServer server, String survivor) {
+            return server.replicas().replicas().stream()
+                    .map(Replica::node)
+                    .filter(other -> !other.equals(survivor))
                     .distinct()
                     .toList();
-            call.announce(loss(image, survivor, givenUp, restores ? RestoreOperations.newestPoint(call) : ""));
+        }
+
+        private Recovered finish(Invocation call, VirtualServer server, String node, boolean restores)
+                throws IOException {
             if (yes) {
                 recover(call, server, node, restores);
             } else {
                 call.say("Nothing was changed. To go ahead, add --yes.");
             }
             return new Recovered(
-                    survivor.isPresent() ? "replica" : restores ? "backup" : "nothing", node, givenUp, yes);
+                    !node.isEmpty() ? "replica" : restores ? "backup" : "nothing", node, givenUp(server, node), yes);
         }
 
         @Override

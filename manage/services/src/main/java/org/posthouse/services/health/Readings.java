@@ -1,5 +1,6 @@
 package org.posthouse.services.health;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,6 +36,7 @@ import org.posthouse.smtp.BlockListHealth;
 import org.posthouse.smtp.IncomingChecks;
 import org.posthouse.wire.TrustedClock;
 import org.posthouse.wire.budget.CachePool;
+import org.posthouse.wire.damage.DamageLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,7 +74,7 @@ public final class Readings {
     }
 
     /// Has a front end answer with its reading.
-    public static void offer(String frontEnd, LinkServices services, IncomingChecks incoming) {
+    public static void offer(String frontEnd, Path folder, LinkServices services, IncomingChecks incoming) {
         BlockListHealth blockLists = new BlockListHealth(incoming);
         long started = TrustedClock.system().millis();
         Reading.CALL
@@ -87,7 +89,8 @@ public final class Readings {
                         blockLists.faults(),
                         TrustedClock.system().aheadMillis(),
                         Optional.empty(),
-                        List.of()))
+                        List.of(),
+                        DamageLog.entriesOf(folder)))
                 .vital()
                 .register(services);
     }
@@ -124,7 +127,8 @@ public final class Readings {
                         CachePool.SHARED.bytes(),
                         CachePool.SHARED.bytesMax(),
                         PasswordVerifier.computed())),
-                node.crashes().setAside());
+                node.crashes().setAside(),
+                DamageLog.entriesOf(node.folder()));
     }
 
     private Reading.Quarantine quarantine(MailStore store) {

@@ -133,6 +133,6 @@ public final class ReplicaTroubles {
                 0,
                 "Users may see different mail after a failover. Nothing is repaired automatically.",
                 "Take a backup, and bring back any replica that is down. If they still differ, treat the node that is"
-                        + " not the owner as one whose disk is lost (docs/operate.md).");
+                        + " not the owner as one whose disk is lost (docs/damage.md).");
     }
 }

@@ -75,6 +75,16 @@ public final class StoreCheckpoint implements ReplicatedState.PendingCheckpoint 
         }
     }
 
+    /// Whether the replica finds damage in a file of a checkpoint: its scrubber reads the tables that both share, and a
+    /// segment's records have their own checksums.
+    public static boolean isCheckedBy(Path replica, Path checkpoint, String file) {
+        try {
+            return file.startsWith("segments/") || Files.isSameFile(replica.resolve(file), checkpoint.resolve(file));
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
     /// Deletes a replica's index and segments.
     public static void clear(Path replica) throws IOException {
         Durable.deleteTree(replica.resolve("index"));

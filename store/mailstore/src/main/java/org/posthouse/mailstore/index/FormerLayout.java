@@ -48,7 +48,13 @@ public final class FormerLayout {
         Durable.deleteTree(former);
         Durable.deleteTree(made);
         Index index = opener.open(folder);
-        byte[] meta = index.get(Keys.meta());
+        byte[] meta;
+        try {
+            meta = index.get(Keys.meta());
+        } catch (StoreException e) {
+            index.close(); // or it would keep its lock
+            throw e;
+        }
         if (meta == null || meta[0] != FORMAT) {
             return index;
         }

@@ -74,6 +74,7 @@ public final class Index implements AutoCloseable {
     private final WriteOptions atOnce = new WriteOptions().setDisableWAL(true).setNoSlowdown(true);
     private final WriteOptions patiently = new WriteOptions().setDisableWAL(true);
     private final RocksDB db;
+    private final IndexDamage damage;
     private final LongAdder rowsRead;
     private final RowCache cache = new RowCache(this::get);
     private final Set<View> scanViews = ConcurrentHashMap.newKeySet();
@@ -109,6 +110,8 @@ public final class Index implements AutoCloseable {
         this.flushBytes = flushBytes;
         this.rowsRead = memory.rowsRead();
         Files.createDirectories(folder);
+        IndexDamage.requireCurrent(folder);
+        damage = new IndexDamage(folder);
         listener = new AbstractEventListener(AbstractEventListener.EnabledEventCallback.ON_FLUSH_BEGIN) {
             @Override
             public void onFlushBegin(RocksDB flushing, FlushJobInfo info) {
@@ -447,7 +450,12 @@ public final class Index implements AutoCloseable {
                 : damaged(e);
     }
 
-    private static StoreException damaged(RocksDBException e) {
+    public IndexDamage damage() {
+        return damage;
+    }
+
+    private StoreException damaged(RocksDBException e) {
+        damage.note(e);
         return new StoreException(StoreException.Kind.CORRUPT, "the index cannot be read or written", e);
     }
 

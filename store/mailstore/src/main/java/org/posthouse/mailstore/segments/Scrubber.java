@@ -11,11 +11,10 @@ import java.util.function.IntConsumer;
 import org.posthouse.mailstore.Housekeeping;
 import org.posthouse.mailstore.HousekeepingProgress;
 import org.posthouse.mailstore.StorageGroup;
+import org.posthouse.mailstore.index.IndexDamage;
 import org.posthouse.mailstore.index.Keys;
 import org.posthouse.mailstore.index.Rows.Place;
-import org.rocksdb.Options;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.SstFileReader;
 
 /// Reads everything slowly and compares checksums, so that damage is found while another replica can still mend it.
 /// A pass covers all records, dead ones too, of the segments that were closed when it began, then the index' tables.
@@ -52,7 +51,7 @@ public final class Scrubber {
     /// Reads what is due for some time.
     ///
     /// @param nowMillis by the wall clock
-    /// @throws IOException if the index is damaged
+    /// @throws IOException if a table cannot be opened
     public void round(Housekeeping.Schedule schedule, long nowMillis, Duration elapsed) throws IOException {
         if (schedule.scrubBytesPerSecond() == 0) {
             return;
@@ -173,13 +172,12 @@ public final class Scrubber {
 
     private void scrubTable() throws IOException {
         Path file = tables.firstEntry().getValue();
-        try (Options options = new Options();
-                SstFileReader reader = new SstFileReader(options)) {
-            reader.open(file.toString());
-            reader.verifyChecksum();
+        try {
+            IndexDamage.verifyTable(file);
         } catch (RocksDBException e) {
-            if (listTables().containsValue(file)) { // Otherwise RocksDB has merged it away.
-                throw new IOException("the index in " + file.getParent() + " is damaged: " + e.getMessage(), e);
+            // RocksDB may have merged it away.
+            if (listTables().containsValue(file) && !group.index().damage().note(e)) {
+                throw new IOException("cannot verify " + file + ": " + e.getMessage(), e);
             }
         }
         progress.scrubTable = tables.pollFirstEntry().getKey() + 1;

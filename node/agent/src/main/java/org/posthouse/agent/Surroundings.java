@@ -1,0 +1,41 @@
+package org.posthouse.agent;
+
+import java.nio.file.Path;
+import java.util.UUID;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.mailstore.StoreSettings;
+import org.posthouse.mailstore.index.StoreMemory;
+import org.posthouse.replication.ReplicationHost;
+
+/// What all virtual servers of a node share.
+///
+/// @param folder `store/` in the node's folder
+/// @param changed to be called after anything that heartbeats or duties should know of; returns at once
+/// @param routes told when a gate opens here
+/// @param leases this node's side of the node lease
+/// @param ownershipAuthority who says what may be online here that must never be online twice
+/// @param bodies where other replicas' bodies come from
+/// @param names of users in the mail store
+/// @param storeLevel that every node can apply by
+/// @param image as of now
+/// @param halt ends this process
+record Surroundings(
+        UUID cluster,
+        String node,
+        Path folder,
+        ReplicationHost host,
+        StoreMemory memory,
+        StoreSettings settings,
+        NodeMemory remembered,
+        OutvotedMail outvoted,
+        Runnable changed,
+        RouteAnnouncer routes,
+        Leases leases,
+        OwnershipAuthority ownershipAuthority,
+        BodyRepairs.Source bodies,
+        StoreNames names,
+        IntSupplier storeLevel,
+        Supplier<ClusterImage> image,
+        NodeSettings.Halt halt) {}

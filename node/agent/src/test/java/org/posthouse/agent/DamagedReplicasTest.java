@@ -1,0 +1,211 @@
+package org.posthouse.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.posthouse.cluster.change.RecoverGroup;
+import org.posthouse.mailstore.copy.StoreCheckpoint;
+import org.posthouse.replication.RaftLimits;
+import org.posthouse.replication.ReplicatedState;
+import org.posthouse.replication.snapshot.Manifest;
+import org.posthouse.replication.snapshot.SnapshotFetch;
+import org.posthouse.wire.damage.Damage;
+import org.posthouse.wire.damage.DamageLog;
+
+/// Damaged logs, snapshots and indexes, with peers and without.
+class DamagedReplicasTest {
+    @TempDir
+    Path folder;
+
+    private TestCluster started(int nodes) throws IOException {
+        TestCluster cluster = new TestCluster(folder, nodes, 1);
+        if (nodes == 1) {
+            cluster.limits = RaftLimits.DEFAULTS;
+        }
+        cluster.startAll();
+        cluster.await("vs1 online", () -> cluster.online.containsKey("vs1"));
+        cluster.addUser();
+        cluster.deliver("vs1", "first");
+        return cluster;
+    }
+
+    private Path file(String node, String glob) throws IOException {
+        var matcher = folder.getFileSystem().getPathMatcher("glob:**/" + node + "/" + glob);
+        try (Stream<Path> files = Files.walk(folder.resolve(node))) {
+            return files.filter(matcher::matches).max(Path::compareTo).orElseThrow();
+        }
+    }
+
+    /// Flips a bit in the byte behind a text.
+    private static void flipAfter(Path file, String text) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        int at = new String(bytes, StandardCharsets.ISO_8859_1).indexOf(text);
+        assertThat(at).as("%s in %s", text, file).isNotNegative();
+        bytes[at + text.length()] ^= 1;
+        Files.write(file, bytes, StandardOpenOption.WRITE);
+    }
+
+    private Damage await(TestCluster cluster, String node, Damage.State state, String item) {
+        AtomicReference<Damage> found = new AtomicReference<>();
+        cluster.await(item + " " + state + " on " + node, () -> {
+            DamageLog.entriesOf(folder.resolve(node)).stream()
+                    .filter(one -> one.state() == state && one.item().endsWith(item))
+                    .forEach(found::set);
+            return found.get() != null;
+        });
+        return found.get();
+    }
+
+    private static void assertServes(TestCluster cluster, int messages) {
+        cluster.deliver("vs1", "number " + (messages + 1));
+        cluster.await("the owner to be recorded", () -> cluster.owner("vs1").equals(cluster.online.get("vs1")));
+        assertThat(cluster.messages("vs1")).isEqualTo(messages + 1);
+    }
+
+    private static void snapshot(NodeAgent agent) {
+        agent.hosted("vs1")
+                .flatMap(HostedServer::member)
+                .orElseThrow()
+                .snapshot()
+                .join();
+    }
+
+    /// Damages a running node's tables, which its scrubber finds.
+    ///
+    /// @param ofSnapshot whether those that the snapshot has too
+    private void damageTables(TestCluster cluster, String node, boolean ofSnapshot) {
+        cluster.agents.get(node).group("vs1").orElseThrow().index().still(() -> {
+            try (Stream<Path> files = Files.walk(folder.resolve(node).resolve("store/vs1/index"));
+                    Stream<Path> linked =
+                            ofSnapshot ? Files.walk(folder.resolve(node).resolve("raft/vs1/snapshots")) : Stream.of()) {
+                for (Path table : Stream.concat(files, linked)
+                        .filter(file -> file.toString().endsWith(".sst"))
+                        .toList()) {
+                    if (ofSnapshot || Files.getAttribute(table, "unix:nlink").equals(1)) {
+                        Files.write(table, new byte[8], StandardOpenOption.WRITE);
+                    }
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+
+    @Test
+    void aLoneNodeLosesNothingOfItsDirectoryAndRebuildsItsIndex() throws IOException {
+        try (TestCluster cluster = started(1)) {
+            cluster.stop("n1");
+            flipAfter(file("n1", "raft/cluster/*/current/log_*"), TestCluster.USER);
+            flipAfter(file("n1", "raft/vs1/*/current/log_*"), "Subject: first");
+            cluster.start("n1");
+            assertServes(cluster, 1);
+            await(cluster, "n1", Damage.State.REPAIRED, "raft/cluster");
+            await(cluster, "n1", Damage.State.REPAIRED, "raft/vs1");
+
+            cluster.any().cluster().member().orElseThrow().snapshot().join();
+            cluster.stop("n1");
+            flipAfter(file("n1", "raft/cluster/snapshots/0*/image.json"), TestCluster.USER + "#");
+            Files.delete(file("n1", "raft/cluster/snapshots/0*/MANIFEST"));
+            cluster.start("n1");
+            assertServes(cluster, 2);
+            await(cluster, "n1", Damage.State.REPAIRED, "image.json");
+
+            damageTables(cluster, "n1", false);
+            await(cluster, "n1", Damage.State.REBUILT, "store/vs1/index");
+            assertServes(cluster, 3);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRecoveryLosesOnlyTheDamagedEntry(boolean whileRunning) throws IOException {
+        try (TestCluster cluster = started(1)) {
+            snapshot(cluster.any());
+            for (String subject : List.of("before", "damaged", "after", "last")) {
+                cluster.deliver("vs1", subject);
+            }
+            cluster.stop("n1");
+            StoreCheckpoint.clear(folder.resolve("n1/store/vs1")); // as if it had flushed nothing since
+            flipAfter(file("n1", "raft/vs1/*/current/log_*"), "Subject: damaged");
+            if (whileRunning) {
+                cluster.start("n1");
+                assertThat(await(cluster, "n1", Damage.State.DAMAGED, "raft/vs1/log")
+                                .detail())
+                        .contains("group recover vs1");
+                cluster.await("the recovery", () -> cluster.any()
+                        .submit(new RecoverGroup("vs1", "n1"), TestCluster.PATIENCE)
+                        .accepted());
+            } else {
+                NodeRecovery recovery = NodeRecovery.look(cluster.folder("n1"), cluster.id, "n1");
+                assertThat(recovery.lost()).isEmpty();
+                cluster.ids.put("n1", UUID.randomUUID());
+                recovery.prepare(cluster.ids.get("n1"), "a test", System.currentTimeMillis());
+                NodeRecovery.commit(
+                        cluster.folder("n1"),
+                        cluster.id,
+                        cluster.ids.get("n1"),
+                        recovery.held().keySet(),
+                        List.of());
+                cluster.start("n1");
+            }
+            assertServes(cluster, 4);
+            assertThat(await(cluster, "n1", Damage.State.LOST, "raft/vs1/log").detail())
+                    .startsWith("LOST is 1 log entry after entry");
+            assertThat(DamageLog.entriesOf(cluster.folder("n1"))).hasSize(1);
+        }
+    }
+
+    @Test
+    void aDamagedIndexAndAWrongImageAreRefilled() throws IOException {
+        try (TestCluster cluster = started(3)) {
+            cluster.awaitWhole("vs1");
+            String heir = cluster.heir("vs1");
+            snapshot(cluster.agents.get(heir));
+            damageTables(cluster, heir, true);
+            assertThat(await(cluster, heir, Damage.State.REBUILT, "store/vs1/index")
+                            .detail())
+                    .contains("refilled");
+            cluster.awaitWhole("vs1");
+            cluster.awaitEqualDigests();
+
+            // Bad memory, or an earlier release, gives the damage a valid checksum.
+            String owner = cluster.owner("vs1");
+            cluster.agents
+                    .get(owner)
+                    .cluster()
+                    .member()
+                    .orElseThrow()
+                    .snapshot()
+                    .join();
+            cluster.stopAll();
+            Path image = file(owner, "raft/cluster/snapshots/0*/image.json");
+            flipAfter(image, TestCluster.USER + "#");
+            var listed =
+                    new ReplicatedState.CheckpointFile("image.json", Files.size(image), SnapshotFetch.crc32c(image));
+            Files.write(
+                    image.resolveSibling(Manifest.NAME),
+                    new Manifest(Manifest.read(image.getParent()).position(), List.of(listed)).encode());
+            cluster.startAll();
+            await(cluster, owner, Damage.State.REBUILT, "raft/cluster");
+            cluster.await("equal directories", () -> cluster.image(owner)
+                    .directory()
+                    .equals(cluster.image(heir).directory()));
+            cluster.awaitWhole("vs1");
+            assertServes(cluster, 1);
+            assertThat(DamageLog.entriesOf(cluster.folder(heir))).hasSize(1);
+        }
+    }
+}
