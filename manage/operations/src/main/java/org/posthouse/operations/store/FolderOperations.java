@@ -59,6 +59,18 @@ public final class FolderOperations {
         FolderClient open(Invocation call) throws IOException {
             return new FolderClient(call.control(), server);
         }
+
+        /// Keeps the folder on its virtual server meanwhile, since no server shows it while a move switches.
+        private Done change(Invocation call, String name, FolderChange change) throws IOException {
+            try (var _ = MovePauses.forPublicFolders(call)) {
+                FolderClient client = open(call);
+                return change.apply(client, client.one(name));
+            }
+        }
+    }
+
+    private interface FolderChange {
+        Done apply(FolderClient client, Shown folder) throws IOException;
     }
 
     /// What `create` and `set` share.
@@ -123,10 +135,10 @@ public final class FolderOperations {
                 throw new UsageException(
                         "specify at least one of --description, --newsgroup, --moderated, --expire-days or --quota");
             }
-            FolderClient client = where.open(call);
-            Shown folder = client.one(name);
-            var _ = client.ask(folder.server(), new FolderRequest.Change(folder.name(), settings.edit()));
-            return new Done(title(folder) + " changed");
+            return where.change(call, name, (client, folder) -> {
+                var _ = client.ask(folder.server(), new FolderRequest.Change(folder.name(), settings.edit()));
+                return new Done(title(folder) + " changed");
+            });
         }
     }
 
@@ -144,12 +156,13 @@ public final class FolderOperations {
         @Override
         public Done run(Invocation call) throws IOException {
             Rights rights = rights(role);
-            FolderClient client = where.open(call);
-            Shown folder = client.one(name);
-            String identifier = identifier(call.image(), folder, who);
-            List<Shown> changed = client.ask(
-                    folder.server(), new FolderRequest.Grant(folder.name(), identifier, rights.letters(), recursive));
-            return new Done(identifier + " is now " + FolderRole.shown(rights) + " of " + title(changed));
+            return where.change(call, name, (client, folder) -> {
+                String identifier = identifier(call.image(), folder, who);
+                List<Shown> changed = client.ask(
+                        folder.server(),
+                        new FolderRequest.Grant(folder.name(), identifier, rights.letters(), recursive));
+                return new Done(identifier + " is now " + FolderRole.shown(rights) + " of " + title(changed));
+            });
         }
     }
 
@@ -200,22 +213,22 @@ public final class FolderOperations {
             implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
-            FolderClient client = where.open(call);
-            Shown folder = client.one(name);
-            List<String> named = (recursive ? client.find(folder.name()) : List.of(folder))
-                    .stream()
-                            .filter(each -> each.server().equals(folder.server()))
-                            .flatMap(each -> each.rights().keySet().stream())
-                            .toList();
-            // The user or list may be gone by now.
-            String address = named.contains(who) || who.equals(Acl.ANYONE) ? who : address(call.image(), who);
-            String identifier = named.contains(address) ? address : PublicFolders.GROUP + address;
-            if (!named.contains(identifier)) {
-                throw Failures.notFound("nothing was granted to " + address + " in " + title(folder));
-            }
-            List<Shown> changed =
-                    client.ask(folder.server(), new FolderRequest.Grant(folder.name(), identifier, "", recursive));
-            return new Done(identifier + " is taken off the rights of " + title(changed));
+            return where.change(call, name, (client, folder) -> {
+                List<String> named = (recursive ? client.find(folder.name()) : List.of(folder))
+                        .stream()
+                                .filter(each -> each.server().equals(folder.server()))
+                                .flatMap(each -> each.rights().keySet().stream())
+                                .toList();
+                // The user or list may be gone by now.
+                String address = named.contains(who) || who.equals(Acl.ANYONE) ? who : address(call.image(), who);
+                String identifier = named.contains(address) ? address : PublicFolders.GROUP + address;
+                if (!named.contains(identifier)) {
+                    throw Failures.notFound("nothing was granted to " + address + " in " + title(folder));
+                }
+                List<Shown> changed =
+                        client.ask(folder.server(), new FolderRequest.Grant(folder.name(), identifier, "", recursive));
+                return new Done(identifier + " is taken off the rights of " + title(changed));
+            });
         }
     }
 
@@ -228,19 +241,19 @@ public final class FolderOperations {
             implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
-            FolderClient client = where.open(call);
-            Shown folder = client.one(name);
-            String address = address(call.image(), typed);
-            if (remove && !folder.addresses().contains(address)) {
-                throw Failures.notFound(title(folder) + " does not have the address " + address);
-            }
-            if (remove) {
-                var _ = call.submit(new RemoveAlias(address));
-                var _ = client.ask(folder.server(), new FolderRequest.Address(folder.name(), address, false));
-                return new Done(address + " removed");
-            }
-            addAddress(call, client, folder, address);
-            return new Done("mail for " + address + " goes to " + title(folder));
+            return where.change(call, name, (client, folder) -> {
+                String address = address(call.image(), typed);
+                if (remove && !folder.addresses().contains(address)) {
+                    throw Failures.notFound(title(folder) + " does not have the address " + address);
+                }
+                if (remove) {
+                    var _ = call.submit(new RemoveAlias(address));
+                    var _ = client.ask(folder.server(), new FolderRequest.Address(folder.name(), address, false));
+                    return new Done(address + " removed");
+                }
+                addAddress(call, client, folder, address);
+                return new Done("mail for " + address + " goes to " + title(folder));
+            });
         }
     }
 
@@ -272,11 +285,11 @@ public final class FolderOperations {
             @Arg("NEW-NAME") String to) implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
-            FolderClient client = where.open(call);
-            Shown folder = client.one(name);
-            List<Shown> now =
-                    client.ask(folder.server(), new FolderRequest.Rename(folder.name(), FolderClient.name(to)));
-            return new Done(LogText.escaped(folder.name()) + " is now " + title(now));
+            return where.change(call, name, (client, folder) -> {
+                List<Shown> now =
+                        client.ask(folder.server(), new FolderRequest.Rename(folder.name(), FolderClient.name(to)));
+                return new Done(LogText.escaped(folder.name()) + " is now " + title(now));
+            });
         }
     }
 
@@ -290,23 +303,23 @@ public final class FolderOperations {
             implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
-            FolderClient client = where.open(call);
-            Shown folder = client.one(name);
-            long below = client.find(folder.name()).stream()
-                    .filter(each -> each.server().equals(folder.server())
-                            && !each.name().equals(folder.name()))
-                    .count();
-            if (below > 0) {
-                throw Failures.refused(title(folder) + " has folders below it; remove those first");
-            }
-            if (folder.messages() + folder.held() > 0 && !force) {
-                throw Failures.refused(title(folder) + " has messages; add --force to remove it with them");
-            }
-            for (String address : folder.addresses()) {
-                var _ = call.submit(new RemoveAlias(address));
-            }
-            var _ = client.ask(folder.server(), new FolderRequest.Remove(folder.name()));
-            return new Done(title(folder) + " removed");
+            return where.change(call, name, (client, folder) -> {
+                long below = client.find(folder.name()).stream()
+                        .filter(each -> each.server().equals(folder.server())
+                                && !each.name().equals(folder.name()))
+                        .count();
+                if (below > 0) {
+                    throw Failures.refused(title(folder) + " has folders below it; remove those first");
+                }
+                if (folder.messages() + folder.held() > 0 && !force) {
+                    throw Failures.refused(title(folder) + " has messages; add --force to remove it with them");
+                }
+                for (String address : folder.addresses()) {
+                    var _ = call.submit(new RemoveAlias(address));
+                }
+                var _ = client.ask(folder.server(), new FolderRequest.Remove(folder.name()));
+                return new Done(title(folder) + " removed");
+            });
         }
     }
 

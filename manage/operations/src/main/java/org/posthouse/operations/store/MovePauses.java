@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.posthouse.jobs.Background;
+import org.posthouse.mailstore.Mailbox;
 import org.posthouse.operations.Invocation;
 import org.posthouse.sharing.moves.MovePause;
 
@@ -18,6 +19,10 @@ final class MovePauses {
     /// @param owners stored names
     static MovePause forMailOf(Invocation call, Set<String> owners) throws IOException {
         return begin(call, owners::contains, false);
+    }
+
+    static MovePause forPublicFolders(Invocation call) throws IOException {
+        return begin(call, Mailbox.PUBLIC::equals, false);
     }
 
     static MovePause forDeletedMailOf(Invocation call, String owner) throws IOException {
