@@ -10,6 +10,7 @@ import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.posthouse.mailsim.steps.GroupRecoverySteps;
 import org.posthouse.mailsim.steps.RecoverySteps;
 import org.posthouse.mailsim.steps.StepCatalog;
 import org.posthouse.mailsim.steps.StepKind;
@@ -27,15 +28,19 @@ record MailStory(long seed, int servers, boolean farCopy, List<StoryStep> steps)
     /// Makes up a story from about half of the features and faults.
     static MailStory of(long seed, int length) {
         RandomGenerator random = new SplittableRandom(seed);
-        List<String> features = StepCatalog.features(seed)
+        List<StepKind> catalog = StepCatalog.of(seed);
+        List<String> features = catalog.stream()
+                .map(StepKind::feature)
+                .distinct()
                 .filter(feature -> random.nextDouble() < chance(feature))
                 .toList();
-        List<StepKind> kinds = StepCatalog.ALL.stream()
+        List<StepKind> kinds = catalog.stream()
                 .filter(kind -> features.contains(kind.feature()))
                 .flatMap(kind -> Collections.nCopies(kind.weight(), kind).stream())
                 .toList();
         List<StepKind> chosen = draw(random, length, kinds, EnumSet.complementOf(EnumSet.of(Turn.FIRST)));
-        boolean recovery = features.contains(StepCatalog.RECOVERY);
+        boolean ofCluster = features.contains(StepCatalog.RECOVERY);
+        boolean recovery = ofCluster || features.contains(GroupRecoverySteps.FROM_REPLICA.feature());
         if (recovery) {
             List<StepKind> lost = draw(random, STEPS_AT_RISK, kinds, EnumSet.of(Turn.TRAFFIC, Turn.ANY_TIME));
             lost.add(random.nextInt(STEPS_AT_RISK), RecoverySteps.STALL);
@@ -43,7 +48,7 @@ record MailStory(long seed, int servers, boolean farCopy, List<StoryStep> steps)
                     features.contains("moves") && random.nextBoolean()
                             ? RecoverySteps.STALL_AND_MOVE
                             : RecoverySteps.STALL);
-            lost.add(RecoverySteps.RECOVER);
+            lost.add(ofCluster ? RecoverySteps.RECOVER : GroupRecoverySteps.FROM_REPLICA);
             chosen.addAll(length * 3 / 4, lost);
         }
         chosen.addAll(

@@ -13,7 +13,9 @@ import org.posthouse.mail.Rights;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailsim.jvm.MethodHooks;
 import org.posthouse.mailstore.Attributes;
+import org.posthouse.operations.store.RetentionOperations;
 import org.posthouse.sieve.SieveAction;
+import org.posthouse.transport.QueueView;
 import org.posthouse.wire.Actor;
 
 /// Mistakes that can be planted in the product, to see the simulator find them. Each replaces one method.
@@ -22,6 +24,21 @@ enum PlantedMistake {
     QUEUE_DROPS_MOVED_USER("mailstore.apply.QueueLedger#name", _ -> 0L),
     /// A recovered store gives out the ids of lost messages again.
     RECOVERY_REUSES_IDS("mailstore.apply.Skips#skip", _ -> null),
+    /// The directory keeps a user on a recovered virtual server that has lost their move.
+    RECOVERY_IGNORES_MOVES("cluster.recovery.MoveSettlement#point", _ -> null),
+    /// `group recover` leaves a virtual server empty although there is a backup.
+    RECOVERY_SKIPS_BACKUP("operations.store.RestoreOperations#restoreInPlace", _ -> null),
+    /// `mail cancel` stops nothing.
+    CANCELLED_REMOVAL_GOES_ON("compliance.MailRemovals#cancel", _ -> null),
+    /// `retention remove` reports success, and keeps the rule.
+    REMOVED_RETENTION_STAYS(
+            "operations.store.RetentionOperations$RemoveRule#run",
+            _ -> new RetentionOperations.Effect(true, 0, 0, 0, List.of())),
+    /// `queue bounce` deletes the message.
+    BOUNCE_TELLS_NOBODY("transport.QueueControl#order", call -> {
+        call[1] = call[1] == QueueView.Order.BOUNCE ? QueueView.Order.DELETE : call[1];
+        return PROCEED;
+    }),
     /// A move drops its source before the far copy has its target.
     MOVE_IGNORES_FAR_COPY("cluster.moves.MoveSteps#farCopies", _ -> List.of()),
     /// `fileinto` finds no folder on another virtual server.

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Plays two short seeds. The newer features join at seed 1000. [MoreSeedsTest] has more, and [SavedStoriesTest] and
-/// [PlantedMistakeTest] the stories in the resources.
+/// Plays two short seeds. Newer steps join at seeds 1000 and 2000. [MoreSeedsTest] has more, and [SavedStoriesTest]
+/// and [PlantedMistakeTest] the stories in the resources.
 class MailSimulationTest {
     @TempDir
     static Path folder;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -65,6 +66,15 @@ class MailStoryTest {
         for (long seed = 0; seed < 10; seed++) {
             assertThat(MailStory.parse(MailStory.of(seed, 20).toString())).isEqualTo(MailStory.of(seed, 20));
         }
+    }
+
+    @Test
+    void newStepsLeaveTheStoriesOfEarlierSeedsAlone() {
+        StringBuilder stories = new StringBuilder();
+        LongStream.range(0, 2000)
+                .filter(seed -> seed % 1000 < 50 || seed % 1000 == 999)
+                .forEach(seed -> stories.append(MailStory.of(seed, PlayedStories.STEPS)));
+        assertThat(stories.toString().hashCode()).isEqualTo(245_714_593);
     }
 
     @Test

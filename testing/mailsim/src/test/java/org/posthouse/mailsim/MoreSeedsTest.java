@@ -30,7 +30,7 @@ class MoreSeedsTest {
 
     @Test
     void seedsOfAllFeaturesHold() throws IOException, InterruptedException {
-        PlayedStories.assertSeedsHold(folder, LongStream.range(1000, 1008));
+        PlayedStories.assertSeedsHold(folder, LongStream.concat(LongStream.range(1000, 1008), LongStream.of(2005)));
     }
 
     /// A failure names its seed, for `./posthouse sim --mail --seed`.

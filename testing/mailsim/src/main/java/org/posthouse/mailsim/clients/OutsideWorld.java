@@ -12,6 +12,7 @@ import org.posthouse.testkit.ScriptedServer;
 public final class OutsideWorld {
     private final List<Long> times = new ArrayList<>();
     private final ScriptedServer server;
+    private List<String> deferred = List.of();
 
     public OutsideWorld() throws IOException {
         server = new ScriptedServer("127.0.0.99", 25, null, (line, _) -> {
@@ -21,8 +22,16 @@ public final class OutsideWorld {
             if (line.startsWith("EHLO")) {
                 return "250-far.example|250-PIPELINING|250 8BITMIME";
             }
+            if (deferred.stream().anyMatch(address -> line.startsWith("RCPT TO:<" + address + ">"))) {
+                return "452 4.2.2 mailbox full";
+            }
             return line.startsWith("RCPT TO:<nobody@") ? "550 5.1.1 no such user" : null;
         });
+    }
+
+    /// Answers 452 for these recipients from now on, and for no others.
+    public void defer(List<String> recipients) {
+        deferred = recipients;
     }
 
     /// Returns the texts of all that has come.

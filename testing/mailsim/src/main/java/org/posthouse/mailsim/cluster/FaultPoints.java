@@ -33,6 +33,7 @@ public final class FaultPoints implements SeededLogs.Observer {
     private final Map<String, Runnable> beforeFilings = new HashMap<>();
     private long proposals;
     private long calls;
+    private boolean removalsDelayed;
 
     FaultPoints(SimCluster cluster) {
         this.cluster = cluster;
@@ -68,6 +69,20 @@ public final class FaultPoints implements SeededLogs.Observer {
 
     void filing(String sender) {
         Optional.ofNullable(beforeFilings.get(sender)).ifPresent(Runnable::run);
+    }
+
+    /// Does some work during which no job of `mail remove` gets its turn.
+    public void delayingRemovals(Retrying.Work work) throws IOException {
+        removalsDelayed = true;
+        try {
+            work.run();
+        } finally {
+            removalsDelayed = false;
+        }
+    }
+
+    boolean removalsDelayed() {
+        return removalsDelayed;
     }
 
     public void disarm() {

@@ -13,6 +13,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +55,8 @@ public final class ProductHooks {
             "wire.Rush",
             "wire.ShortWaits",
             "wire.TrustedClock",
-            "wire.budget.CachePool");
+            "wire.budget.CachePool",
+            "wire.damage.DamageLog");
 
     private ProductHooks() {}
 
@@ -89,6 +91,9 @@ public final class ProductHooks {
         hooks.observe(
                 "org.posthouse.link.LinkServices#find",
                 call -> current().faults().called((String) call[1], (String) call[2]));
+        hooks.on(
+                "org.posthouse.compliance.MailRemovals#run",
+                _ -> current().faults().removalsDelayed() ? Duration.ofMillis(100) : MethodHooks.PROCEED);
     }
 
     /// Initializes what a run cannot: RocksDB starts a program, and Helidon a timer.

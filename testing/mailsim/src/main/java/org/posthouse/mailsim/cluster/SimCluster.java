@@ -122,6 +122,12 @@ public final class SimCluster {
         ClusterFolder.delete(folder.process(node));
     }
 
+    /// Deletes a stopped node's log and mail of one virtual server.
+    public void deleteReplica(String node, String server) throws IOException {
+        logs.group(server).deleteOn(node);
+        ClusterFolder.delete(folder.process(node).resolve("store", server));
+    }
+
     /// Returns a node or front end if it is alive.
     public Optional<SimProcess> process(String name) {
         return Optional.ofNullable(processes.get(name)).filter(SimProcess::alive);

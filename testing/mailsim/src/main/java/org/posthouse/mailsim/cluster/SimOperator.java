@@ -1,5 +1,7 @@
 package org.posthouse.mailsim.cluster;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -14,6 +16,8 @@ import picocli.CommandLine;
 
 /// Types `posthouse` commands. Words are separated by spaces, and `~` stands for a space within one.
 public final class SimOperator {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
     private final RunTrace trace;
     private final Consumer<String> succeeded;
 
@@ -31,11 +35,13 @@ public final class SimOperator {
     /// The same for a command that is refused once it has been carried out, as it may be by an attempt that failed.
     ///
     /// @param done a regular expression for a part of that refusal
-    public void run(String command, String done) {
+    /// @return false if it ended with that refusal
+    public boolean run(String command, String done) {
         AtomicBoolean mayBeDone = new AtomicBoolean();
-        Retrying.run(command, () -> {
+        return Retrying.get(command, () -> {
             try {
                 attempt(command);
+                return true;
             } catch (IOException e) {
                 if (!Pattern.compile(done).matcher(e.getMessage()).find()) {
                     mayBeDone.set(true);
@@ -44,8 +50,15 @@ public final class SimOperator {
                 if (!mayBeDone.get()) {
                     throw e;
                 }
+                return false;
             }
         });
+    }
+
+    /// Repeats a command until it succeeds, and returns its result.
+    public JsonNode json(String command) throws IOException {
+        // Remarks on its progress may come first.
+        return JSON.readTree(run(command + " --json").replaceFirst("(?ms).*?^(?=[\\[{])", ""));
     }
 
     /// Gives a command once.

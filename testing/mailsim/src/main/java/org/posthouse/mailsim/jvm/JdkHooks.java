@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -40,6 +41,7 @@ public final class JdkHooks {
                 call -> call[0].getClass().getSimpleName().equals("InnocuousThread")
                         ? PROCEED
                         : refuse("a thread made by its constructor"));
+        hooks.on("java.util.Collection#parallelStream", call -> ((Collection<?>) call[0]).stream());
         hooks.on("java.lang.VirtualThread#parkOnCarrierThread", _ -> refuse("a wait in a static initializer"));
         hooks.on("java.lang.ProcessBuilder#start()", _ -> refuse("another program"));
         hooks.on("java.lang.Runtime#addShutdownHook", _ -> null);

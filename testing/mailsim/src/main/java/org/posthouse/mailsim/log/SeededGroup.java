@@ -232,8 +232,12 @@ public final class SeededGroup {
         entries.add(new Entry(++term, new byte[0], members));
         added.forEach(content -> entries.add(new Entry(term, (byte[]) content, members)));
         renewed.length = entries.size();
-        disks.clear();
+        disks.values().removeIf(disk -> disk.length > 0); // A new replica may already be waiting to be filled.
         disks.put(self.id().node(), renewed);
+    }
+
+    public void deleteOn(String node) {
+        disks.remove(node);
     }
 
     public boolean isOn(String node) {

@@ -73,7 +73,7 @@ record SeededHost(SeededLogs logs, String node, Path folder) implements Replicat
     public void leave(GroupName group, boolean deleteFolder) {
         open(log(group)).ifPresent(SeededMember::close);
         if (deleteFolder) {
-            log(group).disks().remove(node);
+            log(group).deleteOn(node);
         }
     }
 

@@ -68,7 +68,7 @@ public final class SeededLogs {
         stalled.clear();
     }
 
-    boolean stalled(String group, String node) {
+    public boolean stalled(String group, String node) {
         return stalled.contains(group + " " + node);
     }
 

@@ -77,7 +77,7 @@ public final class Consequences {
 
     private void deliver(Persona to) {
         if (to.standing == Persona.Standing.PUBLIC_FOLDER) {
-            copyIn(to, "INBOX");
+            copyIn(to, to.moderated ? Persona.AWAITING_APPROVAL : "INBOX");
             return;
         }
         if (model.discardsSecrets && letter.kind() == Letter.Kind.SECRET) {
@@ -161,7 +161,7 @@ public final class Consequences {
     }
 
     /// One bounce may name several recipients, and the sender of a virus counts as forged.
-    private void bounce() {
+    public void bounce() {
         tellSender("bounce of ", !bounced && letter.kind() != Letter.Kind.INFECTED);
         bounced = true;
     }

@@ -41,6 +41,7 @@ public final class Expectations {
     public final Map<String, List<Persona>> groups = new TreeMap<>();
 
     public Optional<VirusAction> scanning = Optional.empty();
+    public boolean listRefusesCustomers;
     public boolean journaling;
     public boolean discardsSecrets;
     public boolean trashExpires;
@@ -77,6 +78,12 @@ public final class Expectations {
 
     public List<Persona> accounts() {
         return List.copyOf(accounts.values());
+    }
+
+    /// A release goes by the forwards of the time of arrival, so the model drops what is withheld for the user.
+    public void forward(Persona user, Persona.Forwarding forwarding) {
+        user.forwarding = forwarding;
+        quarantine.values().removeIf(recipients -> recipients.contains(user));
     }
 
     /// Notes what an id meant to a client. It must never mean anything else.

@@ -12,6 +12,9 @@ import org.posthouse.mailsim.model.ExpectedMail.Place;
 /// An account as the model knows it. It stays the same object through renames and moves; the next holder of its address
 /// is another.
 public final class Persona {
+    /// Where mail for a moderated public folder waits.
+    public static final String AWAITING_APPROVAL = "Awaiting approval";
+
     /// What the story calls it.
     public final String name;
 
@@ -43,8 +46,10 @@ public final class Persona {
     public String address;
     public Standing standing = Standing.USER;
     public UserRule rule = UserRule.KEEPS;
+    public String scriptName = "main";
     public Forwarding forwarding = Forwarding.OFF;
     public boolean outOfOffice;
+    public boolean moderated;
     public boolean onHold;
     public boolean restorable;
     public boolean blocksPest;

@@ -100,9 +100,13 @@ final class AccountSteps {
     }
 
     private static void leaveGroups(SimScene scene, Persona user) {
-        if (scene.model.groups.getOrDefault("all", List.of()).contains(user)) {
-            scene.model.groups.values().forEach(members -> members.remove(user));
+        if (scene.model.groups.isEmpty()) {
+            return;
+        }
+        if (scene.model.groups.get("all").remove(user)) {
             scene.operator.run("list remove-member all@example.org " + user, "not a member|no member");
+        }
+        if (scene.model.groups.get("sales").remove(user)) {
             scene.operator.run("alias set sales@example.org "
                     + String.join(" ", SendingSteps.addresses(scene.model.groups.get("sales"))));
         }

@@ -41,8 +41,7 @@ final class ConfigSteps {
             Path expiring = scene.operator.file("expiring.yaml", "retention: {" + user + ": {INBOX: 1 day}}");
             Retrying.run("the file is refused", () -> requireRefusal(scene, expiring));
         }
-        List<String> servers = List.copyOf(scene.cluster.servers());
-        scene.startMove(user, servers.get((servers.indexOf(home) + 1) % servers.size()));
+        scene.startMove(user, scene.serverAfter(home));
         Path file = scene.operator.file(
                 "renaming.yaml",
                 "users: {new-%s: {renamed-from: %s, virtual-server: %s, quota: 1gb}}".formatted(user, user, home));

@@ -71,7 +71,7 @@ public record Inspector(SimScene scene) {
         });
     }
 
-    private static void access(String what, boolean granted, boolean possible) throws IOException {
+    static void access(String what, boolean granted, boolean possible) throws IOException {
         if (possible && !granted) {
             throw new BrokenPromise(Promise.ONLY_GRANTED_ACCESS, what);
         }

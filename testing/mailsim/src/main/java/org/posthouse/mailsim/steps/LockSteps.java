@@ -42,8 +42,7 @@ final class LockSteps {
 
     private void play() throws IOException {
         String home = scene.server(step.word(0));
-        List<String> servers = List.copyOf(scene.cluster.servers());
-        String other = servers.get((servers.indexOf(home) + 1) % servers.size());
+        String other = scene.serverAfter(home);
         String domain = victim.name + ".example";
         scene.operator.run("domain add " + domain, "exists");
         scene.operator.run("settings set security-notices 5");

@@ -85,7 +85,7 @@ final class MovingSteps {
                 Retrying.pause(Duration.ofMillis(20));
             }
         };
-        Letter letter = new Letter(step.message(), "stranger" + step.number() + "@far.example", Letter.Kind.PLAIN);
+        Letter letter = step.fromStranger(Letter.Kind.PLAIN);
         scene.cluster
                 .faults()
                 .delayingFiling(

@@ -51,7 +51,7 @@ public final class RecoverySteps {
         Retrying.pause(Duration.ofSeconds(2));
     }
 
-    private static void beginRisk(SimScene scene) {
+    static void beginRisk(SimScene scene) {
         SimCluster cluster = scene.cluster;
         SimScene.assume(cluster.nodes().size() > 1);
         if (!scene.model.atRisk) {
@@ -71,7 +71,7 @@ public final class RecoverySteps {
                                                     .size()
                                             == cluster.nodes().size()));
             scene.model.atRisk = true;
-            scene.riskFrom = System.nanoTime();
+            scene.riskFrom = Math.min(scene.riskFrom, System.nanoTime());
         }
     }
 
@@ -89,6 +89,10 @@ public final class RecoverySteps {
         cluster.spare(Optional.empty());
         cluster.startAll();
         cluster.servers().forEach(server -> scene.operator.run("group prop " + server + " room=stack~4"));
+        endRisk(scene);
+    }
+
+    static void endRisk(SimScene scene) {
         scene.riskUntil = System.nanoTime();
         scene.model.atRisk = false;
     }

@@ -49,8 +49,8 @@ final class RuleSteps {
         Persona user = scene.account(step.word(0));
         scene.settle();
         user.rule = step.constant(1, UserRule.class);
-        scene.operator.run(
-                "sieve put " + user + " " + scene.operator.file("main.sieve", user.rule.script(user)) + " --activate");
+        scene.operator.run("sieve put " + user + " "
+                + scene.operator.file(user.scriptName + ".sieve", user.rule.script(user)) + " --activate");
     }
 
     private static void endRule(SimScene scene, StoryStep step) {
@@ -60,7 +60,7 @@ final class RuleSteps {
         scene.operator.run("sieve list " + user);
         scene.operator.run("sieve deactivate " + user);
         if (step.says(1, "deleted")) {
-            scene.operator.run("sieve delete " + user + " main", "no script");
+            scene.operator.run("sieve delete " + user + " " + user.scriptName, "no script");
         }
         user.rule = UserRule.KEEPS;
     }
@@ -84,9 +84,7 @@ final class RuleSteps {
                     case WITHOUT_A_COPY -> "forward set " + user + " forward-" + user.home();
                 },
                 "no forward|not forward");
-        user.forwarding = wanted;
-        // A release goes by the forwards of the time of arrival.
-        scene.model.quarantine.values().removeIf(recipients -> recipients.contains(user));
+        scene.model.forward(user, wanted);
         scene.spread();
     }
 

@@ -18,6 +18,7 @@ import org.posthouse.testkit.SmtpClient;
 
 /// Mail that comes by SMTP.
 final class SendingSteps {
+    private static final String CUSTOMER = "customer@far.example";
     private static final String KIND = "{plain|plain|plain|plain|plain|large|infected|infected|secret}";
 
     static final List<StepKind> ALL = List.of(
@@ -45,7 +46,12 @@ final class SendingSteps {
                     1,
                     "the alias sales and the list all lead to {ann,bob|bob,cat,dan}",
                     SendingSteps::addGroups),
-            new StepKind("groups", Turn.TRAFFIC, 6, "a customer writes to {sales|all}", SendingSteps::toGroup),
+            new StepKind(
+                    "groups",
+                    Turn.TRAFFIC,
+                    6,
+                    "a customer writes to {sales|all}",
+                    (scene, step) -> toGroup(scene, step, step.word(0))),
             new StepKind("senders", Turn.ALONE, 2, "{person} {blocks|blocks|unblocks} the pest", SendingSteps::block),
             new StepKind("senders", Turn.FIRST, 1, "the cluster blocks one domain and allows another", (scene, _) -> {
                 scene.operator.run("sender block spam.example");
@@ -73,8 +79,7 @@ final class SendingSteps {
     private SendingSteps() {}
 
     private static void fromStranger(SimScene scene, StoryStep step) throws IOException {
-        Letter letter = new Letter(
-                step.message(), "stranger" + step.number() + "@far.example", step.constant(0, Letter.Kind.class));
+        Letter letter = step.fromStranger(step.constant(0, Letter.Kind.class));
         List<Persona> to = scene.accounts(step.word(1));
         try (SmtpClient smtp = FrontDoor.smtp()) {
             envelope(smtp, letter, addresses(to));
@@ -97,21 +102,26 @@ final class SendingSteps {
     }
 
     private static void holdInQueue(SimScene scene, StoryStep step) throws IOException {
-        Letter letter = new Letter(step.message(), "stranger" + step.number() + "@far.example", Letter.Kind.PLAIN);
+        Letter letter = step.fromStranger(Letter.Kind.PLAIN);
         List<Persona> to = scene.accounts(step.word(0));
         send(scene, letter, addresses(to), to);
         steerQueue(scene, "retry", letter);
         steerQueue(scene, "hold", letter);
         Retrying.pause(step.seconds(1));
-        Retrying.run("the released mail leaves", () -> {
-            steerQueue(scene, "release", letter);
+        drainQueue(scene, "release", letter);
+    }
+
+    /// Repeats a command for a sender's queued mail until no mail is queued.
+    static void drainQueue(SimScene scene, String verb, Letter letter) {
+        Retrying.run("the queued mail leaves", () -> {
+            steerQueue(scene, verb, letter);
             if (!scene.cluster.queuesEmpty()) {
                 throw new IOException("mail is still queued");
             }
         });
     }
 
-    private static void steerQueue(SimScene scene, String verb, Letter letter) {
+    static void steerQueue(SimScene scene, String verb, Letter letter) {
         try {
             scene.operator.attempt("queue " + verb + " --sender " + letter.sender());
         } catch (IOException _) {
@@ -128,16 +138,42 @@ final class SendingSteps {
         List.of("sales", "all").forEach(name -> scene.model.groups.put(name, new ArrayList<>(members)));
     }
 
-    private static void toGroup(SimScene scene, StoryStep step) throws IOException {
-        SimScene.assume(scene.model.groups.containsKey(step.word(0)));
-        List<Persona> members = scene.model.groups.get(step.word(0));
+    static void toGroup(SimScene scene, StoryStep step, String group) throws IOException {
+        SimScene.assume(scene.model.groups.containsKey(group));
+        String address = group + "@" + Expectations.DOMAIN;
+        if (group.equals("all") && scene.model.listRefusesCustomers) {
+            checkRefused(address);
+            return;
+        }
+        List<Persona> members = scene.model.groups.get(group);
         // A list's bounces go to its owner, which the model does not follow.
-        SimScene.assume(step.says(0, "sales") || members.stream().noneMatch(member -> member.rule == UserRule.REJECTS));
-        send(
-                scene,
-                new Letter(step.message(), "customer@far.example", Letter.Kind.PLAIN),
-                List.of(step.word(0) + "@" + Expectations.DOMAIN),
-                members);
+        SimScene.assume(group.equals("sales") || members.stream().noneMatch(member -> member.rule == UserRule.REJECTS));
+        send(scene, new Letter(step.message(), CUSTOMER, Letter.Kind.PLAIN), List.of(address), members);
+    }
+
+    /// Checks that a customer's mail for an address is refused for good.
+    static void checkRefused(String address) throws IOException {
+        try (SmtpClient smtp = FrontDoor.smtp()) {
+            require(smtp, "MAIL FROM:<" + CUSTOMER + ">");
+            if (accepts(smtp, "RCPT TO:<" + address + ">")) {
+                throw new BrokenPromise(BrokenPromise.Promise.NOTHING_EXTRA, "mail for " + address + " is accepted");
+            }
+        }
+    }
+
+    /// Returns false if a command is refused for good.
+    static boolean accepts(SmtpClient smtp, String command) throws IOException {
+        SmtpClient.Reply reply = smtp.command(command);
+        if (reply.temporary()) {
+            throw new IOException(command + ": " + reply);
+        }
+        return reply.positive();
+    }
+
+    /// Sends a stranger's plain message, to show where mail goes after a change.
+    static void probe(SimScene scene, StoryStep step, Persona... to) throws IOException {
+        send(scene, step.fromStranger(Letter.Kind.PLAIN), addresses(List.of(to)), List.of(to));
+        scene.settle();
     }
 
     private static void block(SimScene scene, StoryStep step) {
@@ -174,18 +210,23 @@ final class SendingSteps {
     private static void sendAs(SimScene scene, StoryStep step) throws IOException {
         Persona delegate = scene.user(step.word(0));
         Persona owner = scene.account(step.word(1));
-        Letter letter = new Letter(step.message(), owner.address, Letter.Kind.PLAIN);
-        List<String> to = List.of("friend@far.example");
         try (SmtpClient smtp = FrontDoor.submission(delegate)) {
             if (owner.delegates.contains(delegate)) {
-                envelope(smtp, letter, to);
-                Consequences expected = new Consequences(scene.model, letter).sentTo(List.of(), to);
-                expected.copyIn(owner, "Sent");
-                data(smtp, letter.text(to), expected);
+                sendFor(scene, step, smtp, owner);
             } else if (smtp.command("MAIL FROM:<" + owner + ">").positive()) {
                 throw new BrokenPromise(BrokenPromise.Promise.ONLY_GRANTED_ACCESS, delegate + " sends as " + owner);
             }
         }
+    }
+
+    /// Writes to a friend from the address of another account, which must get a copy.
+    static void sendFor(SimScene scene, StoryStep step, SmtpClient smtp, Persona owner) throws IOException {
+        Letter letter = new Letter(step.message(), owner.address, Letter.Kind.PLAIN);
+        List<String> to = List.of("friend@far.example");
+        envelope(smtp, letter, to);
+        Consequences expected = new Consequences(scene.model, letter).sentTo(List.of(), to);
+        expected.copyIn(owner, "Sent");
+        data(smtp, letter.text(to), expected);
     }
 
     static void send(SimScene scene, Letter letter, List<String> addresses, List<Persona> reached) throws IOException {

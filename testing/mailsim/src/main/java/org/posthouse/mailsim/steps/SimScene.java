@@ -84,10 +84,14 @@ public final class SimScene {
         imap(model.zoe, imap -> imap.say("SETACL Work anyone lrswipte"));
     }
 
-    void addUser(Persona user, String server) {
+    void admitUsers(String server) {
         if (emptied.contains(server)) {
             operator.run("group prop " + server + " new-users=yes");
         }
+    }
+
+    void addUser(Persona user, String server) {
+        admitUsers(server);
         operator.run(
                 "user add " + user + " --password " + FrontDoor.PASSWORD + " --virtual-server " + server, "exists");
         imap(user, imap -> {
@@ -174,6 +178,12 @@ public final class SimScene {
     String server(String name) {
         assume(cluster.servers().contains(name));
         return name;
+    }
+
+    /// Returns another virtual server, if there is one.
+    String serverAfter(String name) {
+        List<String> servers = cluster.servers();
+        return servers.get((servers.indexOf(name) + 1) % servers.size());
     }
 
     /// Checks that a fault explains why a client has failed.

@@ -1,8 +1,9 @@
 package org.posthouse.mailsim.steps;
 
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /// Every step that a story can have. A new feature adds its list here.
 public final class StepCatalog {
@@ -12,7 +13,11 @@ public final class StepCatalog {
     /// The feature whose steps come together, once in a story.
     public static final String RECOVERY = "recovery";
 
-    public static final List<StepKind> ALL = Stream.of(
+    /// By the first seed that has them. Steps join above the seeds that tests and documents name, which so keep their
+    /// stories.
+    private static final NavigableMap<Long, List<List<StepKind>>> BY_FIRST_SEED = new TreeMap<>(Map.of(
+            Long.MIN_VALUE,
+            List.of(
                     SendingSteps.ALL,
                     ImapSteps.ALL,
                     JmapSteps.ALL,
@@ -27,7 +32,9 @@ public final class StepCatalog {
                     SeriesSteps.ALL,
                     BackupSteps.ALL,
                     RecoverySteps.ALL,
-                    FaultSteps.ALL,
+                    FaultSteps.ALL),
+            1000L,
+            List.of(
                     TenantSteps.ALL,
                     LockSteps.ALL,
                     ReportSteps.ALL,
@@ -40,35 +47,27 @@ public final class StepCatalog {
                     ImageSenderSteps.ALL,
                     IntruderSteps.ALL,
                     ConfigSteps.ALL,
-                    LanguageSteps.ALL)
-            .flatMap(List::stream)
-            .toList();
+                    LanguageSteps.ALL),
+            2000L,
+            List.of(
+                    GroupRecoverySteps.ALL,
+                    PublicFolderSteps.ALL,
+                    ListSteps.ALL,
+                    TeamSteps.ALL,
+                    QueueSteps.ALL,
+                    StoreScanSteps.ALL,
+                    PolicySteps.ALL,
+                    DirectorySteps.ALL)));
 
-    /// Features that only seeds from [#LATER_SEEDS] on have, so that the first seeds keep finding the planted mistakes.
-    private static final Set<String> LATER_FEATURES = Set.of(
-            TenantSteps.FEATURE,
-            ConfigSteps.FEATURE,
-            LockSteps.FEATURE,
-            ReportSteps.FEATURE,
-            WorkingHoursSteps.FEATURE,
-            LanguageSteps.FEATURE,
-            AwaySteps.FEATURE,
-            SnoozeSteps.FEATURE,
-            ContactSteps.FEATURE,
-            ProvisioningSteps.FEATURE,
-            SignInSteps.FEATURE,
-            ImageSenderSteps.FEATURE,
-            IntruderSteps.FEATURE);
-
-    private static final long LATER_SEEDS = 1000;
+    public static final List<StepKind> ALL = of(Long.MAX_VALUE);
 
     private StepCatalog() {}
 
-    /// Returns the features that a seed chooses from.
-    public static Stream<String> features(long seed) {
-        return ALL.stream()
-                .map(StepKind::feature)
-                .distinct()
-                .filter(feature -> seed >= LATER_SEEDS || !LATER_FEATURES.contains(feature));
+    /// Returns the steps that a seed chooses from.
+    public static List<StepKind> of(long seed) {
+        return BY_FIRST_SEED.headMap(seed, true).values().stream()
+                .flatMap(List::stream)
+                .flatMap(List::stream)
+                .toList();
     }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.posthouse.mailsim.model.Letter;
 
 /// One line of a story: `17 +250ms ann is moved to vs2`.
 ///
@@ -53,6 +54,11 @@ public record StoryStep(int number, int pauseMillis, String text, StepKind kind,
     /// Returns the name of the message that this step writes.
     String message() {
         return "m%03d".formatted(number);
+    }
+
+    /// Returns that message, from a sender of this step's own.
+    Letter fromStranger(Letter.Kind kind) {
+        return new Letter(message(), "stranger" + number + "@far.example", kind);
     }
 
     /// Picks one of some things, and skips the step if there is none.
