@@ -60,9 +60,15 @@ public final class AtomicFiles {
         }
         rename(draft, file);
         if (sync == Sync.CONTENT_AND_NAME) {
-            try (FileChannel folder = FileChannel.open(file.toAbsolutePath().getParent(), StandardOpenOption.READ)) {
-                folder.force(true);
-            }
+            syncFolder(file.toAbsolutePath().getParent());
+        }
+    }
+
+    /// Forces a folder's names to disk. After a failure, repeat the change too: a second sync alone may report success
+    /// for what the kernel has dropped.
+    public static void syncFolder(Path folder) throws IOException {
+        try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
+            channel.force(true);
         }
     }
 

@@ -44,6 +44,7 @@ public final class Audit {
 
     private final AuditFiles files;
     private final AuditCopies copies;
+    private final AuditScrubber scrubber;
     private final Supplier<List<Link>> nodes;
     private final InstantSource clock;
     private final long segmentBytes;
@@ -82,6 +83,7 @@ public final class Audit {
     public Audit(Path folder, long shelfBytesMax, Supplier<List<Link>> nodes, InstantSource clock) {
         this.files = new AuditFiles(folder, shelfBytesMax);
         this.copies = new AuditCopies(files);
+        this.scrubber = new AuditScrubber(files);
         this.segmentBytes = shelfBytesMax / SEGMENTS_PER_SHELF;
         this.nodes = nodes;
         this.clock = clock;
@@ -143,7 +145,7 @@ public final class Audit {
         String json = JsonMappers.DATA
                 .valueToTree(part.with(AuditEntry.time(now), part.changes()))
                 .toString();
-        byte[] line = (json + "\n").getBytes(StandardCharsets.UTF_8);
+        byte[] line = (AuditLines.sealed(json) + "\n").getBytes(StandardCharsets.UTF_8);
 
         List<Link> others = nodes.get();
         BlockingQueue<Boolean> results = new ArrayBlockingQueue<>(others.size() + 1);
@@ -225,11 +227,12 @@ public final class Audit {
         return query.run(files, changesMax);
     }
 
-    /// Fetches what this node lacks, and deletes what is beyond the limits.
+    /// Fetches what this node lacks, deletes what is beyond the limits, and looks for damage.
     public void maintain() throws IOException {
         files.rescan();
         fetch();
         files.prune(TrustedClock.earliest(clock).toEpochMilli());
+        scrubber.round(nodes.get());
     }
 
     private void fetch() {

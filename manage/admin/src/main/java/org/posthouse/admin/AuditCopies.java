@@ -65,6 +65,15 @@ record AuditCopies(AuditFiles files) {
         }
     }
 
+    /// Returns a node's copy of a segment; no bytes if it has none or does not answer.
+    static byte[] read(Link node, String name) {
+        try {
+            return ask(node, "read", name, 0, NOTHING);
+        } catch (IOException _) {
+            return NOTHING;
+        }
+    }
+
     private String digest() {
         return UUID.nameUUIDFromBytes(files.lengths().toString().getBytes(StandardCharsets.US_ASCII))
                 .toString();

@@ -3,13 +3,14 @@ package org.posthouse.admin;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Locale;
@@ -19,9 +20,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.directory.RandomSecrets;
+import org.posthouse.wire.AtomicFiles;
 import org.posthouse.wire.LogText;
 
 /// A node's copy of the audit log: segments of JSON lines, named `DAY.MILLIS.WRITER.SHELF.jsonl`. A segment has one
@@ -37,7 +38,25 @@ final class AuditFiles {
     private final long shelfBytesMax;
     private final NavigableMap<String, Long> lengths = new ConcurrentSkipListMap<>();
 
+    /// The lengths of segments before a write that failed. Bytes beyond may be readable without being on the disk.
+    private final Map<String, Long> synced = new HashMap<>();
+
+    /// The former lengths of segments that were cut short or deleted.
+    private final Map<String, Long> shrunk = new HashMap<>();
+
+    private final Flush flush;
+
+    /// Forces a file to disk.
+    interface Flush {
+        void force(FileChannel file) throws IOException;
+    }
+
     AuditFiles(Path folder, long shelfBytesMax) {
+        this(folder, shelfBytesMax, file -> file.force(true));
+    }
+
+    AuditFiles(Path folder, long shelfBytesMax, Flush flush) {
+        this.flush = flush;
         this.folder = folder;
         this.shelfBytesMax = shelfBytesMax;
         rescan();
@@ -45,12 +64,32 @@ final class AuditFiles {
 
     /// Goes by the disk again, so that a copy that was deleted or cut is fetched anew.
     synchronized void rescan() {
-        Map<String, Long> found = Stream.ofNullable(folder.toFile().listFiles())
+        Set<String> names = new HashSet<>(lengths.keySet());
+        Stream.ofNullable(folder.toFile().list())
                 .flatMap(Stream::of)
-                .filter(file -> NAME.matcher(file.getName()).matches())
-                .collect(Collectors.toMap(File::getName, File::length));
-        lengths.putAll(found);
-        lengths.keySet().retainAll(found.keySet());
+                .filter(NAME.asMatchPredicate())
+                .forEach(names::add);
+        names.forEach(this::measure);
+    }
+
+    private void measure(String name) {
+        File file = folder.resolve(name).toFile();
+        long length = Math.min(file.length(), synced.getOrDefault(name, Long.MAX_VALUE));
+        if (length < length(name)) {
+            shrunk.merge(name, length(name), Math::max);
+        }
+        if (length > 0 || file.exists()) {
+            lengths.put(name, length);
+        } else {
+            lengths.remove(name);
+        }
+    }
+
+    /// Returns the former lengths of the segments that have lost bytes since the last call.
+    synchronized Map<String, Long> takeShrunk() {
+        Map<String, Long> taken = new TreeMap<>(shrunk);
+        shrunk.clear();
+        return taken;
     }
 
     static String newName(String shelf, long now) {
@@ -80,20 +119,47 @@ final class AuditFiles {
     /// Stores bytes of a segment durably, unless they are here already or would leave a gap.
     synchronized void write(String name, long offset, byte[] bytes) throws IOException {
         Path file = file(name);
-        long length = file.toFile().length();
+        measure(name);
+        long length = length(name);
         if (offset <= length && offset + bytes.length > length) {
             if (!Files.isDirectory(folder)) {
                 Files.createDirectory(
                         folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             }
-            Files.write(
-                    file,
-                    Arrays.copyOfRange(bytes, (int) (length - offset), bytes.length),
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.APPEND,
-                    StandardOpenOption.SYNC);
+            synced.put(name, length);
+            append(file, length, ByteBuffer.wrap(bytes).position((int) (length - offset)));
+            synced.remove(name);
+            measure(name);
         }
-        lengths.put(name, file.toFile().length());
+    }
+
+    private void append(Path file, long length, ByteBuffer bytes) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            try {
+                channel.truncate(length).position(length);
+                while (bytes.hasRemaining()) {
+                    channel.write(bytes);
+                }
+                flush.force(channel);
+                if (length == 0) {
+                    AtomicFiles.syncFolder(folder);
+                }
+            } catch (IOException e) {
+                channel.truncate(length); // The next process must not count these bytes either.
+                throw e;
+            }
+        }
+    }
+
+    /// Replaces a segment, unless it has grown beyond the new content.
+    synchronized boolean replace(String name, byte[] content) throws IOException {
+        if (length(name) > content.length) {
+            return false;
+        }
+        AtomicFiles.write(file(name), content);
+        synced.remove(name);
+        measure(name);
+        return true;
     }
 
     byte[] read(String name, long offset) throws IOException {
@@ -128,12 +194,13 @@ final class AuditFiles {
         for (String name : lengths().keySet()) {
             if (!kept.contains(name)) {
                 Files.deleteIfExists(file(name));
+                synced.remove(name);
                 lengths.remove(name);
             }
         }
     }
 
-    private Path file(String name) throws IOException {
+    Path file(String name) throws IOException {
         if (!NAME.matcher(name).matches()) {
             throw new IOException(LogText.quoted(name) + " is not an audit log segment");
         }

@@ -98,6 +98,7 @@ public record AuditQuery(
                 Part part = Part.of(shortened(line, changesMax), order++);
                 if (part.time().compareTo(first) >= 0
                         && part.time().compareTo(last) < 0
+                        && AuditLines.intact(line)
                         && matches(text.isEmpty() && about.isEmpty() ? part.line() : line)) {
                     newest.add(part);
                     if (actions.size() <= max) {

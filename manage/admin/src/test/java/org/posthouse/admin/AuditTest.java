@@ -7,6 +7,7 @@ import static org.posthouse.admin.AccessCluster.ANN;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,6 +25,8 @@ import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.link.Link;
 import org.posthouse.testkit.Wait;
 import org.posthouse.wire.JsonMappers;
+import org.posthouse.wire.damage.Damage;
+import org.posthouse.wire.damage.DamageLog;
 
 class AuditTest {
     private static final long SHELF_BYTES = 4000;
@@ -205,5 +208,52 @@ class AuditTest {
                         .entries()))
                 .contains(",'=cmd(),")
                 .hasLineCount(2);
+    }
+
+    @Test
+    void aDamagedLineIsLeftOutUntilAnotherNodeHasIt() throws IOException {
+        AuditFiles second = new AuditFiles(folder.resolve("n2"), Audit.SHELF_BYTES_MAX);
+        List<Link> links = new ArrayList<>();
+        Audit first = new Audit(folder.resolve("n1"), Audit.SHELF_BYTES_MAX, () -> links, cluster);
+        record(first, "api", "quota=2");
+        record(first, "api", "größer");
+        Path file = folder.resolve("n1").toFile().listFiles()[0].toPath();
+        second.write(file.getFileName().toString(), 0, Files.readAllBytes(file));
+        try (DamageLog log = DamageLog.open(folder)) {
+            Files.writeString(file, Files.readString(file).replace("quota=2", "quota=3"));
+            assertThat(found(first, "")).containsExactly("größer");
+            first.maintain();
+            first.maintain();
+            links.add(new DirectLink(new AuditCopies(second).offer()));
+            first.maintain();
+            assertThat(found(first, "")).containsExactly("größer", "quota=2");
+            Files.delete(file);
+            first.maintain();
+            Files.writeString(file, Files.readString(file) + "{\"id"); // a crash
+            first.maintain();
+            assertThat(log.entries())
+                    .map(Damage::state)
+                    .containsExactly(Damage.State.LOST, Damage.State.REPAIRED, Damage.State.REPAIRED);
+        }
+    }
+
+    @Test
+    void bytesWhoseSyncFailedAreWrittenAgain() throws IOException {
+        List<Long> syncs = new ArrayList<>();
+        AuditFiles files = new AuditFiles(folder, SHELF_BYTES, file -> {
+            syncs.add(file.size());
+            if (syncs.size() == 2) {
+                file.close(); // so that they cannot be taken back either
+                throw new IOException("Input/output error");
+            }
+        });
+        String name = AuditFiles.newName("changes", cluster.millis());
+        files.write(name, 0, new byte[] {1});
+        assertThatThrownBy(() -> files.write(name, 1, new byte[] {2})).isInstanceOf(IOException.class);
+        files.rescan();
+        assertThat(files.length(name)).isOne();
+        files.write(name, 1, new byte[] {2});
+        assertThat(syncs).containsExactly(1L, 2L, 2L);
+        assertThat(files.read(name, 0)).containsExactly(1, 2);
     }
 }
