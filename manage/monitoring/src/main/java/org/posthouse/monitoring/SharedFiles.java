@@ -26,6 +26,7 @@ import org.posthouse.link.call.LinkCall;
 import org.posthouse.link.call.Offer;
 import org.posthouse.link.call.RequestCodec;
 import org.posthouse.wire.AtomicFiles;
+import org.posthouse.wire.damage.DamageLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +38,10 @@ import org.slf4j.LoggerFactory;
 final class SharedFiles {
     private static final Logger LOG = LoggerFactory.getLogger(SharedFiles.class);
     private static final byte[] NONE = {};
+    private static final String DRAFT = "draft";
+
+    /// The first ones may come before any link is up.
+    private static final int SYNCS_UNTIL_LOST = 3;
 
     private final Path folder;
     private final LinkCall<Version, byte[]> call;
@@ -44,6 +49,7 @@ final class SharedFiles {
     private final BinaryOperator<byte[]> merger;
     private final Map<String, byte[]> files = new ConcurrentHashMap<>();
     private final Map<String, Integer> saved = new HashMap<>();
+    private final Map<String, Integer> damaged = new ConcurrentHashMap<>(); // with the syncs that are left
 
     private record Version(String file, byte[] content) {}
 
@@ -77,7 +83,10 @@ final class SharedFiles {
             files.put(name, content);
             saved.put(name, checksum(content));
         } else {
-            LOG.warn("{} is damaged, fetching it from the other nodes.", folder.resolve(name));
+            if (!name.equals(DRAFT)) {
+                damaged.put(name, SYNCS_UNTIL_LOST);
+                DamageLog.damaged(folder.resolve(name), "It is being fetched from the other nodes.");
+            }
             saved.put(name, 0);
         }
     }
@@ -98,6 +107,12 @@ final class SharedFiles {
         try (var tasks = Executors.newVirtualThreadPerTaskExecutor()) {
             nodes.forEach(node -> tasks.execute(() -> sync(node)));
         }
+        damaged.replaceAll((_, left) -> left - 1);
+        for (String name : List.copyOf(damaged.keySet())) {
+            if (damaged.remove(name, 0)) {
+                DamageLog.lost(folder.resolve(name), "No other node has supplied this part of the monitoring history.");
+            }
+        }
     }
 
     private void sync(Link node) {
@@ -110,6 +125,9 @@ final class SharedFiles {
             for (String name : names) {
                 if (!Objects.equals(ours.get(name), theirs.get(name))) {
                     merge(name, ask(node, name));
+                }
+                if (theirs.containsKey(name) && damaged.remove(name) != null) {
+                    DamageLog.repaired(folder.resolve(name), "It was fetched from another node.");
                 }
             }
         } catch (IOException | UncheckedIOException e) {
@@ -144,12 +162,12 @@ final class SharedFiles {
             byte[] content = get(name);
             int sum = checksum(content);
             if (!Objects.equals(saved.get(name), sum)) {
-                Path draft = Files.createDirectories(folder).resolve("draft");
+                Path draft = Files.createDirectories(folder).resolve(DRAFT);
                 byte[] stored = ByteBuffer.allocate(Integer.BYTES + content.length)
                         .putInt(sum)
                         .put(content)
                         .array();
-                AtomicFiles.write(folder.resolve(name), draft, out -> out.write(stored), AtomicFiles.Sync.NONE);
+                AtomicFiles.write(folder.resolve(name), draft, out -> out.write(stored), AtomicFiles.Sync.CONTENT);
                 saved.put(name, sum);
             }
         }

@@ -29,6 +29,7 @@ import org.posthouse.mail.Hashing;
 import org.posthouse.wire.AtomicFiles;
 import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.LogText;
+import org.posthouse.wire.damage.DamageLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,7 +75,14 @@ final class LdapPhotos implements Photos {
     @Override
     public Optional<byte[]> read(Photo photo) {
         try {
-            return Optional.of(Files.readAllBytes(folder.resolve(photo.digest())));
+            Path file = folder.resolve(photo.digest());
+            byte[] bytes = Files.readAllBytes(file);
+            if (digest(bytes).equals(photo.digest())) {
+                return Optional.of(bytes);
+            }
+            Files.delete(file);
+            DamageLog.repaired(file, "The photo is fetched from LDAP again.");
+            return Optional.empty();
         } catch (IOException _) {
             return Optional.empty();
         }
@@ -146,7 +154,7 @@ final class LdapPhotos implements Photos {
                     .findFirst()
                     .map(FORMATS::get);
             if (format.isPresent() && bytes.length <= BYTES_MAX) {
-                String digest = HexFormat.of().formatHex(Hashing.sha256().digest(bytes), 0, 16);
+                String digest = digest(bytes);
                 try {
                     AtomicFiles.write(Files.createDirectories(folder).resolve(digest), bytes, AtomicFiles.Sync.CONTENT);
                 } catch (IOException e) {
@@ -162,6 +170,10 @@ final class LdapPhotos implements Photos {
         return Optional.empty();
     }
 
+    private static String digest(byte[] photo) {
+        return HexFormat.of().formatHex(Hashing.sha256().digest(photo), 0, 16);
+    }
+
     private void publish() {
         Map<String, Photo> now = new HashMap<>();
         cluster.image().directory().ldapUsers().forEach((id, user) -> Optional.ofNullable(fetched.get(id))
@@ -175,7 +187,7 @@ final class LdapPhotos implements Photos {
     private Map<String, Fetched> load() {
         try {
             return new HashMap<>(
-                    JsonMappers.DATA.readValue(folder.resolve(INDEX).toFile(), Index.class).entries);
+                    JsonMappers.STRICT.readValue(folder.resolve(INDEX).toFile(), Index.class).entries);
         } catch (IOException _) {
             return new HashMap<>(); // Everything is fetched again.
         }

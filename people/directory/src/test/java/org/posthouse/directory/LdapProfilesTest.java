@@ -9,6 +9,7 @@ import com.unboundid.ldap.sdk.Modification;
 import com.unboundid.ldap.sdk.ModificationType;
 import com.unboundid.ldap.sdk.ResultCode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -150,6 +151,14 @@ class LdapProfilesTest extends LdapFixture {
         assertThat(shown(restarted, "ann")).contains(PNG);
         assertThat(shown(restarted, "bob")).isEmpty();
         assertThat(folder.resolve("photos").toFile().list()).hasSize(2);
+
+        Files.write(
+                folder.resolve("photos")
+                        .resolve(restarted.byUser().get(user("ann").storedAs()).digest()),
+                JPEG);
+        assertThat(shown(restarted, "ann")).as("a damaged photo").isEmpty();
+        restarted.sync();
+        assertThat(shown(restarted, "ann").orElseThrow()).isEqualTo(PNG);
     }
 
     @Test
