@@ -1,7 +1,5 @@
 package org.posthouse.frontend;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -18,13 +16,13 @@ import java.util.stream.Stream;
 import org.posthouse.cluster.NodeAddresses;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkListener;
-import org.posthouse.wire.AtomicFiles;
+import org.posthouse.wire.damage.GuardedFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The nodes to which links are kept: those that the front end was started with, until a node tells which there are.
 /// Nodes that a list drops are let go only while a listed one is linked, so that a wrong list can be corrected.
-final class KnownNodes implements LinkListener {
+public final class KnownNodes implements LinkListener {
     /// What a node's name has before it as a peer's.
     static final String PEER = "node:";
 
@@ -50,6 +48,12 @@ final class KnownNodes implements LinkListener {
         this.linked = linked;
     }
 
+    /// The file in which the list is kept.
+    public static GuardedFile guarded(Path file) {
+        return GuardedFile.text(file, GuardedFile.Kind.SETTINGS, NodeAddresses.WORD + " \\d+(?: [!-~]+=[!-~]+:\\d+)+\n")
+                .optional();
+    }
+
     /// Begins with the first ones.
     void begin() {
         link();
@@ -62,7 +66,7 @@ final class KnownNodes implements LinkListener {
             save(saved, newest.get());
         } else if (Files.exists(saved)) {
             try {
-                add(NodeAddresses.parse(Files.readString(saved).strip()));
+                add(NodeAddresses.parse(guarded(saved).readString().strip()));
                 link();
             } catch (IOException | IllegalArgumentException e) {
                 log.warn("Ignoring {}: {}", saved, e.toString());
@@ -96,7 +100,7 @@ final class KnownNodes implements LinkListener {
 
     private static void save(Path file, NodeAddresses list) {
         try {
-            AtomicFiles.write(file, (list.line() + "\n").getBytes(UTF_8), AtomicFiles.Sync.CONTENT);
+            guarded(file).write(list.line() + "\n");
         } catch (IOException e) {
             log.warn("Failed to save the list of nodes in {}: {}", file, e.toString());
         }

@@ -56,10 +56,12 @@ public final class FrontEndProcess {
                 throw new IOException(refusal.get());
             }
         }
+        SmallFiles files = SmallFiles.open(setup);
         TextSet.readAlsoFrom(setup.folder());
         ClockKeeper clock = new ClockKeeper(TrustedClock.system(), setup.folder());
         clock.resume();
-        FrontEnd frontEnd = start(setup);
+        FrontEnd frontEnd = start(setup, files);
+        files.watch();
         Thread.ofPlatform().daemon().name("warm-up").start(CipherSpeed::warmUp);
         clock.start(frontEnd::nodes);
         FrontEndCertificates.start(setup, frontEnd);
@@ -90,6 +92,10 @@ public final class FrontEndProcess {
 
     /// Starts the front end in this process.
     public static FrontEnd start(FrontEndSetup setup) throws IOException {
+        return start(setup, SmallFiles.open(setup));
+    }
+
+    private static FrontEnd start(FrontEndSetup setup, SmallFiles files) throws IOException {
         Path tls = setup.tls();
         Renewal.beforeStart(tls, setup.authority());
         PeerIdentity identity = PeerIdentity.load(tls);
@@ -120,6 +126,7 @@ public final class FrontEndProcess {
                         .clients(access.listener(), access.through()),
                 identity);
         running.complete(started);
+        started.reportFrom(files.log());
         started.rememberNodesIn(setup.folder().resolve(FrontEndSetup.KNOWN_NODES));
         Readings.offer(setup.name(), setup.folder(), started.services(), started.incoming());
         TrustService.ofFrontEnd(started.services(), identity);

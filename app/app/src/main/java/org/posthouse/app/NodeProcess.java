@@ -39,6 +39,7 @@ public final class NodeProcess {
 
     private final NodeSetup setup;
     private final Optional<Outside> outside;
+    private final SmallFiles files;
     private final ClockKeeper clock;
     private final LinkServices services = new LinkServices();
     private NodeFeatures features; // null until the node starts
@@ -49,9 +50,10 @@ public final class NodeProcess {
     /// @param listen the address on which mail clients are served
     public record Outside(OwnershipAuthority ownershipAuthority, String listen) {}
 
-    private NodeProcess(NodeSetup setup, Optional<Outside> outside) {
+    private NodeProcess(NodeSetup setup, Optional<Outside> outside) throws IOException {
         this.setup = setup;
         this.outside = outside;
+        this.files = SmallFiles.open(setup);
         this.clock = new ClockKeeper(TrustedClock.system(), setup.folder());
     }
 
@@ -103,6 +105,7 @@ public final class NodeProcess {
         NodeAgent agent = start(_ -> List.of());
         clock.start(agent.links()::standing);
         features.startProcessWork();
+        files.watch();
         return agent;
     }
 

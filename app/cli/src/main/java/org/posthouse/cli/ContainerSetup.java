@@ -68,9 +68,8 @@ final class ContainerSetup {
             // The scheduler decides where it runs.
             AtomicFiles.write(folder.resolve(SetupFolder.BESIDE_NODE), new byte[0]);
             if (settings.get(Variable.BALANCERS).isPresent()) {
-                AtomicFiles.write(
-                        folder.resolve("access.json"),
-                        Admitting.bytes(Map.of("balancers", settings.list(Variable.BALANCERS))));
+                AccessFile.guarded(folder)
+                        .write(Admitting.bytes(Map.of("balancers", settings.list(Variable.BALANCERS))));
                 var _ = AccessFile.of(folder);
             }
         }
@@ -260,7 +259,7 @@ final class ContainerSetup {
         boolean hasRun = Files.exists(HealthFile.of(machine, MachineService.FRONT_END));
         // The first start after a join may be slow.
         unlinked = -UNLINKED_MAX;
-        Files.deleteIfExists(MachineService.FRONT_END.file(machine));
+        machine.settings(MachineService.FRONT_END).delete();
         Files.deleteIfExists(machine.frontEndFolder().resolve(FrontEndSetup.KNOWN_NODES));
         List<String> command = new ArrayList<>(List.of("front-end", "join", "--pool"));
         command.addAll(settings.option("--host-name", Variable.HOST_NAME));

@@ -28,7 +28,7 @@ final class DirOption implements Invocation.Place {
     /// As given, absolute. Otherwise `./data`, unless that holds no cluster and this machine has Posthouse installed.
     @Override
     public Path path() {
-        boolean local = Machine.holdsOne(LOCAL) || Files.exists(LOCAL.resolve(SampleCluster.FILE));
+        boolean local = Machine.holdsOne(LOCAL) || SampleCluster.guarded(LOCAL).exists();
         return or(!local && Files.isWritable(INSTALLED) ? INSTALLED : LOCAL);
     }
 

@@ -13,6 +13,7 @@ import org.posthouse.operations.access.OperatorOperations;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.services.machine.Machine;
 import org.posthouse.wire.OwnFolder;
+import org.posthouse.wire.Pem;
 import org.posthouse.wire.TlsIdentity;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -56,8 +57,8 @@ final class OperatorsCommand extends OperatorCommand {
         Admitting.Welcome welcome =
                 Admitting.read(Join.with(parsed, List.of("127.0.0.1"), new byte[0], tls), Admitting.Welcome.class);
         // No mail client connects to an operator.
-        Files.delete(tls.resolve(TlsIdentity.SERVER_KEY_FILE));
-        Files.delete(tls.resolve(TlsIdentity.SERVER_CHAIN_FILE));
+        Pem.guarded(tls.resolve(TlsIdentity.SERVER_KEY_FILE)).delete();
+        Pem.guarded(tls.resolve(TlsIdentity.SERVER_CHAIN_FILE)).delete();
         machine.know(welcome.nodes());
         return say("You are " + parsed.peer().replace(':', ' ') + " of " + welcome.clusterName()
                 + ". Try:\n  posthouse status --dir " + machine.dir());

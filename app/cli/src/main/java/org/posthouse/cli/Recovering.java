@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,10 +23,13 @@ import org.posthouse.replication.Position;
 import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.Installation;
 import org.posthouse.services.machine.Machine;
+import org.posthouse.services.machine.MachineService;
 import org.posthouse.services.machine.NodeSetup;
 import org.posthouse.services.machine.SampleCluster;
 import org.posthouse.services.text.Reports;
 import org.posthouse.services.text.TextTable;
+import org.posthouse.wire.AtomicFiles;
+import org.posthouse.wire.damage.GuardedFile;
 
 /// `posthouse cluster recover` for one node: what it holds, what would be lost, what speaks against it, and the act.
 record Recovering(Installation installation, NodeSetup setup, NodeRecovery recovery) {
@@ -297,7 +299,7 @@ record Recovering(Installation installation, NodeSetup setup, NodeRecovery recov
         switch (installation) {
             case Machine machine -> {
                 Machine.NodeFile file = machine.nodeFile().orElseThrow();
-                keep(machine.dir().resolve("node.json"));
+                keep(machine.settings(MachineService.NODE));
                 machine.write(new Machine.NodeFile(
                         journal.to(), file.name(), file.address(), file.replicationPort(), file.linkPort(), peers));
                 if (!machine.known().isEmpty()) {
@@ -308,7 +310,7 @@ record Recovering(Installation installation, NodeSetup setup, NodeRecovery recov
                 }
             }
             case ClusterFolder sample -> {
-                keep(sample.dir().resolve(SampleCluster.FILE));
+                keep(SampleCluster.guarded(sample.dir()));
                 List<String> survivors = new ArrayList<>(peers.keySet());
                 survivors.add(journal.node());
                 sample.sample().recovered(journal.to(), survivors).save(sample.dir());
@@ -324,10 +326,10 @@ record Recovering(Installation installation, NodeSetup setup, NodeRecovery recov
         };
     }
 
-    private static void keep(Path file) throws IOException {
-        Path kept = file.resolveSibling(file.getFileName() + ".before-recovery");
+    private static void keep(GuardedFile file) throws IOException {
+        Path kept = file.path().resolveSibling(file.path().getFileName() + ".before-recovery");
         if (Files.notExists(kept)) {
-            Files.copy(file, kept, StandardCopyOption.COPY_ATTRIBUTES);
+            AtomicFiles.write(kept, file.read());
         }
     }
 

@@ -12,8 +12,8 @@ import org.posthouse.replication.Durable;
 import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.Installation;
 import org.posthouse.services.machine.NodeSetup;
-import org.posthouse.wire.AtomicFiles;
 import org.posthouse.wire.JsonMappers;
+import org.posthouse.wire.damage.GuardedFile;
 
 /// `recovery.json` in a node's folder: there from when a recovery begins to put things in place until it has come to
 /// its end. With it the node does not start; the recovery is finished first.
@@ -62,7 +62,8 @@ record RecoveryJournal(
     static Optional<RecoveryJournal> find(Path nodeFolder) throws IOException {
         Path file = nodeFolder.resolve(FILE);
         return Files.exists(file)
-                ? Optional.of(JsonMappers.STRICT.readValue(file.toFile(), RecoveryJournal.class))
+                ? Optional.of(
+                        JsonMappers.STRICT.readValue(GuardedFile.state(file).read(), RecoveryJournal.class))
                 : Optional.empty();
     }
 
@@ -77,11 +78,11 @@ record RecoveryJournal(
 
     /// Durable on return.
     void write(Path nodeFolder) throws IOException {
-        AtomicFiles.write(nodeFolder.resolve(FILE), JsonMappers.STRICT.writeValueAsBytes(this));
+        GuardedFile.state(nodeFolder.resolve(FILE)).write(JsonMappers.STRICT.writeValueAsBytes(this));
     }
 
     static void delete(Path nodeFolder) throws IOException {
-        Files.deleteIfExists(nodeFolder.resolve(FILE));
+        GuardedFile.state(nodeFolder.resolve(FILE)).delete();
         Durable.syncFolder(nodeFolder);
     }
 }

@@ -94,8 +94,8 @@ final class SecretOptions {
                 say);
         keys.save(answer.certificates(), machine.nodeFolder().resolve("tls"));
         if (!answer.authorityKey().isEmpty()) {
-            Pem.write(machine.authority().resolve(Authority.KEY_FILE), answer.authorityKey());
-            Pem.write(
+            Pem.writeGuarded(machine.authority().resolve(Authority.KEY_FILE), answer.authorityKey());
+            Pem.writeGuarded(
                     machine.authority().resolve(Authority.CERTIFICATE_FILE),
                     answer.certificates().authority());
         }

@@ -129,7 +129,7 @@ record SetupFolder(Machine machine, SetupNetwork network) {
         AtomicFiles.write(machine.dir().resolve(Machine.SETUP_BEGUN), new byte[0]);
         // An earlier attempt may have been to create a cluster.
         Files.deleteIfExists(machine.nodeFolder().resolve(NodeSetup.FORMING));
-        Files.deleteIfExists(MachineService.FRONT_END.file(machine));
+        machine.settings(MachineService.FRONT_END).delete();
     }
 
     private void frontEnd(Machine.NodeFile node, String hostName, String domain) throws IOException {

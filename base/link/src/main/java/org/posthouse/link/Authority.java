@@ -60,7 +60,7 @@ public final class Authority {
     public static final String KEY_FILE = "ca.key";
 
     /// The certificates of the authorities that it has replaced, if any, in its folder.
-    static final String REPLACED_FILE = "replaced.pem";
+    public static final String REPLACED_FILE = "replaced.pem";
 
     /// How long an authority is valid. It has to be replaced before its end ([AuthorityReplacement]).
     public static final Duration VALIDITY = Duration.ofDays(3650);
@@ -130,8 +130,8 @@ public final class Authority {
             builder.addExtension(
                     Extension.subjectKeyIdentifier, false, identifiers.createSubjectKeyIdentifier(pair.getPublic()));
             X509Certificate certificate = sign(builder, pair.getPrivate());
-            Pem.write(folder.resolve(KEY_FILE), Pem.text(pair.getPrivate()));
-            Pem.write(folder.resolve(CERTIFICATE_FILE), Pem.text(List.of(certificate)));
+            Pem.writeGuarded(folder.resolve(KEY_FILE), Pem.text(pair.getPrivate()));
+            Pem.writeGuarded(folder.resolve(CERTIFICATE_FILE), Pem.text(List.of(certificate)));
             return new Authority(certificate, pair.getPrivate());
         } catch (GeneralSecurityException | OperatorCreationException e) {
             throw new IOException("cannot create a certificate authority: " + e.getMessage(), e);
@@ -190,12 +190,11 @@ public final class Authority {
         if (!copied.equals(there) && !replaced.contains(there)) {
             throw new IOException(to + " holds another authority than " + from + ": move it away");
         }
-        if (!exists(to) || !copied.equals(there)) {
-            Pem.write(to.resolve(KEY_FILE), Pem.text(open(from).key));
-            Pem.write(to.resolve(CERTIFICATE_FILE), Pem.text(List.of(copied)));
-        }
+        // Also if they are there: an earlier attempt may have failed to sync them.
+        Pem.writeGuarded(to.resolve(KEY_FILE), Pem.text(open(from).key));
+        Pem.writeGuarded(to.resolve(CERTIFICATE_FILE), Pem.text(List.of(copied)));
         if (!replaced.equals(replaced(to)) && !replaced.isEmpty()) {
-            Pem.write(to.resolve(REPLACED_FILE), Pem.text(replaced));
+            Pem.writeGuarded(to.resolve(REPLACED_FILE), Pem.text(replaced));
         }
     }
 
@@ -211,7 +210,7 @@ public final class Authority {
                 folder.resolve(PeerIdentity.KEY_FILE),
                 peerChain(peer, hosts, pair.getPublic()),
                 folder.resolve(PeerIdentity.CHAIN_FILE));
-        Pem.write(folder.resolve(PeerIdentity.TRUST_FILE), Pem.text(List.of(certificate)));
+        Pem.writeGuarded(folder.resolve(PeerIdentity.TRUST_FILE), Pem.text(List.of(certificate)));
     }
 
     /// Makes a key and a certificate for listeners that mail clients connect to. It carries no peer name, so it
@@ -326,8 +325,8 @@ public final class Authority {
     /// The key first: a certificate file without its key would look complete to whoever checks for it.
     private static void write(KeyPair pair, Path keyFile, List<X509Certificate> chain, Path chainFile)
             throws IOException {
-        Pem.write(keyFile, Pem.text(pair.getPrivate()));
-        Pem.write(chainFile, Pem.text(chain));
+        Pem.writeGuarded(keyFile, Pem.text(pair.getPrivate()));
+        Pem.writeGuarded(chainFile, Pem.text(chain));
     }
 
     private static GeneralNames subjectNames(String uri, List<String> hosts) throws IOException {

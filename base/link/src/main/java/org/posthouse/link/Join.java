@@ -84,11 +84,12 @@ public final class Join {
             X509Certificate peerCertificate = Pem.fromDer(Admission.read(in));
             X509Certificate serverCertificate = Pem.fromDer(Admission.read(in));
             byte[] answer = Admission.read(in);
-            Pem.write(folder.resolve(TlsIdentity.SERVER_KEY_FILE), Pem.text(server.getPrivate()));
-            Pem.write(folder.resolve(TlsIdentity.SERVER_CHAIN_FILE), Pem.text(List.of(serverCertificate, authority)));
-            Pem.write(folder.resolve(PeerIdentity.TRUST_FILE), Pem.text(List.of(authority)));
-            Pem.write(folder.resolve(PeerIdentity.KEY_FILE), Pem.text(peer.getPrivate()));
-            Pem.write(folder.resolve(PeerIdentity.CHAIN_FILE), Pem.text(List.of(peerCertificate, authority)));
+            Pem.writeGuarded(folder.resolve(TlsIdentity.SERVER_KEY_FILE), Pem.text(server.getPrivate()));
+            Pem.writeGuarded(
+                    folder.resolve(TlsIdentity.SERVER_CHAIN_FILE), Pem.text(List.of(serverCertificate, authority)));
+            Pem.writeGuarded(folder.resolve(PeerIdentity.TRUST_FILE), Pem.text(List.of(authority)));
+            Pem.writeGuarded(folder.resolve(PeerIdentity.KEY_FILE), Pem.text(peer.getPrivate()));
+            Pem.writeGuarded(folder.resolve(PeerIdentity.CHAIN_FILE), Pem.text(List.of(peerCertificate, authority)));
             out.writeByte(1);
             out.flush();
             return answer;

@@ -63,10 +63,10 @@ public final class NewKeys {
 
     /// Writes the same files as [Join#with].
     public void save(Issued issued, Path folder) throws IOException {
-        Pem.write(folder.resolve(TlsIdentity.SERVER_KEY_FILE), Pem.text(server.getPrivate()));
-        Pem.write(folder.resolve(TlsIdentity.SERVER_CHAIN_FILE), issued.server());
-        Pem.write(folder.resolve(PeerIdentity.TRUST_FILE), issued.authority());
-        Pem.write(folder.resolve(PeerIdentity.KEY_FILE), Pem.text(peer.getPrivate()));
-        Pem.write(folder.resolve(PeerIdentity.CHAIN_FILE), issued.peer());
+        Pem.writeGuarded(folder.resolve(TlsIdentity.SERVER_KEY_FILE), Pem.text(server.getPrivate()));
+        Pem.writeGuarded(folder.resolve(TlsIdentity.SERVER_CHAIN_FILE), issued.server());
+        Pem.writeGuarded(folder.resolve(PeerIdentity.TRUST_FILE), issued.authority());
+        Pem.writeGuarded(folder.resolve(PeerIdentity.KEY_FILE), Pem.text(peer.getPrivate()));
+        Pem.writeGuarded(folder.resolve(PeerIdentity.CHAIN_FILE), issued.peer());
     }
 }

@@ -1,10 +1,8 @@
 package org.posthouse.link;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -40,8 +38,8 @@ public record NextAuthority(Path current) {
         }
         Set<X509Certificate> replaced = new LinkedHashSet<>(Authority.replaced(current));
         replaced.addAll(trusted);
-        Pem.write(folder().resolve(Authority.REPLACED_FILE), Pem.text(List.copyOf(replaced)));
-        Files.deleteIfExists(folder().resolve(Authority.KEY_FILE)); // left by a crash, and never used
+        Pem.writeGuarded(folder().resolve(Authority.REPLACED_FILE), Pem.text(List.copyOf(replaced)));
+        Pem.guarded(folder().resolve(Authority.KEY_FILE)).delete(); // left by a crash, and never used
         String name = trusted.getFirst().getSubjectX500Principal().getName();
         return Authority.create(folder(), name.replace("CN=" + Authority.NAME_PREFIX, ""));
     }
@@ -64,9 +62,7 @@ public record NextAuthority(Path current) {
             AtomicFiles.rename(current, old(number));
         }
         AtomicFiles.rename(folder(), current);
-        try (FileChannel parent = FileChannel.open(current.toAbsolutePath().getParent(), StandardOpenOption.READ)) {
-            parent.force(true);
-        }
+        AtomicFiles.syncFolder(current.toAbsolutePath().getParent());
     }
 
     private Path old(int number) {

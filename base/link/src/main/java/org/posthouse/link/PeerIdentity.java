@@ -136,7 +136,7 @@ public final class PeerIdentity {
         changing.lock();
         try {
             if (own.equals(before)) {
-                Pem.write(folder.resolve(CHAIN_FILE), Pem.text(chain));
+                Pem.writeGuarded(folder.resolve(CHAIN_FILE), Pem.text(chain));
                 show(chain);
             }
         } finally {

@@ -96,7 +96,7 @@ public final class Renewal implements AutoCloseable {
         X509Certificate before = Pem.certificates(own).getFirst();
         if (before.getNotAfter().toInstant().isBefore(Instant.now())) {
             try {
-                Pem.write(own, Pem.text(Authority.open(authority).renewed(before)));
+                Pem.writeGuarded(own, Pem.text(Authority.open(authority).renewed(before)));
                 LOG.info("The certificate in {} had expired; it was renewed with the authority in {}.", own, authority);
             } catch (IOException e) {
                 LOG.warn("Cannot renew the expired certificate in {}: {}", own, e.getMessage());
@@ -173,7 +173,7 @@ public final class Renewal implements AutoCloseable {
         if (Files.exists(server)) {
             X509Certificate shown = Pem.certificates(server).getFirst();
             if (due(shown) && identity.issued(shown)) {
-                Pem.write(server, Pem.text(renewed(shown)));
+                Pem.writeGuarded(server, Pem.text(renewed(shown)));
                 LOG.info("The certificate for mail clients in {} was renewed.", server);
             }
         }

@@ -39,7 +39,7 @@ record TlsFolder(Path folder) {
         List<X509Certificate> trusted = new ArrayList<>(trusted());
         trusted.remove(authority);
         trusted.add(authority);
-        Pem.write(folder.resolve(PeerIdentity.TRUST_FILE), Pem.text(trusted));
+        Pem.writeGuarded(folder.resolve(PeerIdentity.TRUST_FILE), Pem.text(trusted));
     }
 
     /// Replaces a certificate by another for the same key.
@@ -58,14 +58,14 @@ record TlsFolder(Path folder) {
                 .equals(KeyHolder.of(Pem.certificates(file).getFirst()))) {
             throw new IOException("the new certificate has another name or key than " + file);
         }
-        Pem.write(file, Pem.text(List.of(certificate, issuer)));
+        Pem.writeGuarded(file, Pem.text(List.of(certificate, issuer)));
     }
 
     void trustOnly(X509Certificate authority) throws IOException {
         if (!Trust.signed(authority, own())) {
             throw new IOException("the certificate in " + folder + " is not from the new CA yet");
         }
-        Pem.write(folder.resolve(PeerIdentity.TRUST_FILE), Pem.text(List.of(authority)));
+        Pem.writeGuarded(folder.resolve(PeerIdentity.TRUST_FILE), Pem.text(List.of(authority)));
     }
 
     /// Makes all the changes at once, if the authority in a folder has replaced one that is trusted here.

@@ -18,6 +18,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.posthouse.wire.damage.GuardedFile;
 
 /// Keys and certificates as text files (RFC 7468): what Ratis' TLS, openssl and an operator's eyes can read.
 public final class Pem {
@@ -65,7 +66,7 @@ public final class Pem {
     /// @throws IOException if the file cannot be read or holds none, or something else than certificates
     public static List<X509Certificate> certificates(Path file) throws IOException {
         return certificates(
-                new String(TextFile.utf8(Files.readAllBytes(file)), StandardCharsets.ISO_8859_1), file.toString());
+                new String(TextFile.utf8(guarded(file).read()), StandardCharsets.ISO_8859_1), file.toString());
     }
 
     /// The same of a text, in which a key or comments may stand beside them.
@@ -98,7 +99,7 @@ public final class Pem {
     ///
     /// @throws IOException if the file cannot be read or holds none
     public static PrivateKey privateKey(Path file) throws IOException {
-        String text = new String(TextFile.utf8(Files.readAllBytes(file)), StandardCharsets.US_ASCII);
+        String text = new String(TextFile.utf8(guarded(file).read()), StandardCharsets.US_ASCII);
         String begin = "-----BEGIN PRIVATE KEY-----";
         int start = text.indexOf(begin);
         int end = text.indexOf("-----END PRIVATE KEY-----");
@@ -111,6 +112,21 @@ public final class Pem {
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new IOException(file + " holds no readable elliptic-curve key: " + e.getMessage(), e);
         }
+    }
+
+    /// A key or certificate file of a process, an operator or the authority.
+    public static GuardedFile guarded(Path file) {
+        return GuardedFile.of(file, GuardedFile.Kind.KEY, content -> {
+            String text = new String(TextFile.utf8(content), StandardCharsets.ISO_8859_1).strip();
+            return text.indexOf(0) < 0
+                    && text.substring(text.lastIndexOf('\n') + 1).matches("-----END [A-Z ]+-----");
+        });
+    }
+
+    /// Like [#write], with a spare copy.
+    public static void writeGuarded(Path file, String text) throws IOException {
+        Files.createDirectories(file.toAbsolutePath().getParent());
+        guarded(file).write(text);
     }
 
     /// Writes a file that only its owner may read, whole or not at all, on stable storage when this returns.

@@ -180,7 +180,7 @@ public final class TlsIdentity {
 
     private static PrivateKey readKey(Path file) throws IOException {
         JcaPEMKeyConverter converter = new JcaPEMKeyConverter();
-        String text = new String(TextFile.utf8(Files.readAllBytes(file)), StandardCharsets.US_ASCII);
+        String text = new String(TextFile.utf8(Pem.guarded(file).read()), StandardCharsets.US_ASCII);
         try (Reader reader = new StringReader(text);
                 PEMParser parser = new PEMParser(reader)) {
             for (Object item = parser.readObject(); item != null; item = parser.readObject()) {

@@ -1,6 +1,5 @@
 package org.posthouse.admin;
 
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,7 +9,7 @@ import java.util.function.Supplier;
 import org.posthouse.admin.Task.State;
 import org.posthouse.http.Problem;
 import org.posthouse.wire.JsonMappers;
-import org.posthouse.wire.Pem;
+import org.posthouse.wire.damage.GuardedFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +27,9 @@ final class TaskFile {
 
     List<Task> read() {
         try {
-            return Files.exists(file) ? List.of(JsonMappers.DATA.readValue(file.toFile(), Task[].class)) : List.of();
+            return Files.exists(file)
+                    ? List.of(JsonMappers.DATA.readValue(GuardedFile.state(file).read(), Task[].class))
+                    : List.of();
         } catch (IOException e) {
             LOG.warn("Failed to read {}, ignoring it: {}", file, e.toString());
             return List.of();
@@ -39,12 +40,8 @@ final class TaskFile {
     synchronized void write(Supplier<List<Task>> tasks) {
         List<Task> stored = tasks.get().stream().map(TaskFile::stored).toList();
         try {
-            Pem.write(
-                    file,
-                    JsonMappers.DATA
-                            .writer()
-                            .with(JsonWriteFeature.ESCAPE_NON_ASCII)
-                            .writeValueAsString(stored));
+            Files.createDirectories(file.toAbsolutePath().getParent());
+            GuardedFile.state(file).writePrivate(JsonMappers.DATA.writeValueAsBytes(stored));
         } catch (IOException e) {
             LOG.warn("Failed to write {}: {}", file, e.toString());
         }

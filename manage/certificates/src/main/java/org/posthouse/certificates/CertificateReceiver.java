@@ -95,9 +95,9 @@ public final class CertificateReceiver {
     /// @param pem `""` for no file
     static void store(Path file, String pem) throws IOException {
         if (pem.isEmpty()) {
-            Files.deleteIfExists(file);
+            Pem.guarded(file).delete();
         } else if (Files.notExists(file) || !Arrays.equals(Files.readAllBytes(file), pem.getBytes(US_ASCII))) {
-            Pem.write(file, pem);
+            Pem.writeGuarded(file, pem);
         }
     }
 }

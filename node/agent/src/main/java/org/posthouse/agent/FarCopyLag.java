@@ -1,7 +1,6 @@
 package org.posthouse.agent;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,7 +14,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.heartbeat.Facts;
-import org.posthouse.wire.AtomicFiles;
+import org.posthouse.wire.damage.GuardedFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -132,7 +131,7 @@ final class FarCopyLag {
                 SortedMap<String, Long> before = read(folder);
                 SortedMap<String, Long> all = new TreeMap<>(own);
                 all.replaceAll((key, at) -> Math.max(at, before.getOrDefault(key, 0L)));
-                AtomicFiles.write(folder.resolve(FILE), Json.bytes(new Saved(all)));
+                GuardedFile.state(folder.resolve(FILE)).write(Json.bytes(new Saved(all)));
                 saved = own;
             }
         } catch (IOException e) {
@@ -158,7 +157,7 @@ final class FarCopyLag {
 
     private static SortedMap<String, Long> read(Path folder) {
         try {
-            return Json.read(Files.readAllBytes(folder.resolve(FILE)), Saved.class)
+            return Json.read(GuardedFile.state(folder.resolve(FILE)).read(), Saved.class)
                     .completeAt();
         } catch (IOException _) {
             return new TreeMap<>(); // The time of the log's last entry stands in.

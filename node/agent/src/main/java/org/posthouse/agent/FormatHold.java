@@ -1,11 +1,9 @@
 package org.posthouse.agent;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.posthouse.cluster.ClusterImage;
-import org.posthouse.wire.AtomicFiles;
+import org.posthouse.wire.damage.GuardedFile;
 
 /// Keeps the way back from an upgrade open. The feature level rises when every node says that it reads a higher one;
 /// a node with the file `format-held` says the level in that file instead. It is no part of the image, because the
@@ -13,24 +11,30 @@ import org.posthouse.wire.AtomicFiles;
 public final class FormatHold {
     private static final String FILE = "format-held";
 
-    private final Path file;
+    private final GuardedFile file;
     private volatile int level = ClusterImage.FEATURE_LEVEL;
 
     /// @param folder the node's
     FormatHold(Path folder) throws IOException {
-        file = folder.resolve(FILE);
-        if (Files.exists(file)) {
-            String text = Files.readString(file).strip();
+        file = guarded(folder);
+        if (file.exists()) {
+            String text = file.readString().strip();
             if (!text.matches("[1-9]\\d{0,5}")) {
-                throw new IOException(file + " holds no feature level: delete it");
+                throw new IOException(file.path() + " holds no feature level: delete it");
             }
             level = Math.min(level, Integer.parseInt(text));
         }
     }
 
+    /// The file in a node's folder.
+    public static GuardedFile guarded(Path folder) {
+        return GuardedFile.text(folder.resolve(FILE), GuardedFile.Kind.SETTINGS, "[1-9]\\d{0,5}\n")
+                .optional();
+    }
+
     /// Holds the cluster at a level from this node's next start on.
     public static void write(Path folder, int level) throws IOException {
-        AtomicFiles.write(folder.resolve(FILE), (level + "\n").getBytes(StandardCharsets.US_ASCII));
+        guarded(folder).write(level + "\n");
     }
 
     /// What the node's heartbeat says.
@@ -40,7 +44,7 @@ public final class FormatHold {
 
     /// Lets the level rise.
     public void release() throws IOException {
-        Files.deleteIfExists(file);
+        file.delete();
         level = ClusterImage.FEATURE_LEVEL;
     }
 }

@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.posthouse.wire.AtomicFiles;
+import org.posthouse.wire.damage.GuardedFile;
 
 /// What a node must not forget of itself: under which incarnation it began with an empty folder, and which groups it
 /// has held since. So a replica that is gone is told from one that was never there. One file, replaced whole.
 final class NodeMemory {
-    private final Path file;
+    private final GuardedFile file;
     private volatile State state; // written under this
 
     /// @param incarnation 0 before the node took part in any cluster
@@ -48,11 +48,10 @@ final class NodeMemory {
     }
 
     NodeMemory(Path folder) throws IOException {
-        this.file = folder.resolve("node.json");
+        this.file = GuardedFile.state(folder.resolve("node.json"));
         Files.createDirectories(folder);
-        this.state = Files.exists(file)
-                ? Json.read(Files.readAllBytes(file), State.class)
-                : new State(0, new TreeMap<>(), false, null, false);
+        this.state =
+                file.exists() ? Json.read(file.read(), State.class) : new State(0, new TreeMap<>(), false, null, false);
     }
 
     synchronized int incarnation() {
@@ -120,7 +119,7 @@ final class NodeMemory {
     }
 
     private synchronized void save(State next) throws IOException {
-        AtomicFiles.write(file, Json.bytes(next));
+        file.write(Json.bytes(next));
         state = next;
     }
 }

@@ -2,7 +2,6 @@ package org.posthouse.agent;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -34,7 +33,8 @@ import org.posthouse.link.call.RequestCodec;
 import org.posthouse.replication.GroupMember;
 import org.posthouse.replication.GroupName;
 import org.posthouse.replication.PeerGate;
-import org.posthouse.wire.AtomicFiles;
+import org.posthouse.wire.damage.DamageLog;
+import org.posthouse.wire.damage.GuardedFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -82,15 +82,15 @@ final class RollbackWatch implements LinkListener, PeerGate, AutoCloseable {
     }
 
     private RollbackMachine.Saved load() throws IOException {
-        if (Files.notExists(file)) {
+        if (!GuardedFile.state(file).exists()) {
             return RollbackMachine.Saved.EMPTY;
         }
-        byte[] bytes = Files.readAllBytes(file);
+        byte[] bytes = GuardedFile.state(file).read();
         try {
             Stored stored = Json.read(bytes, Stored.class);
             return stored.cluster().equals(cluster()) ? stored.saved() : RollbackMachine.Saved.EMPTY;
         } catch (IOException e) {
-            LOG.warn("{} is damaged, and is begun anew: {}", file, e.getMessage());
+            DamageLog.lost(file, "The history of this node's runs begins anew.");
             return RollbackMachine.Saved.EMPTY;
         }
     }
@@ -260,7 +260,7 @@ final class RollbackWatch implements LinkListener, PeerGate, AutoCloseable {
             long progress = applied;
             Optional<RollbackMachine.Saved> due = ask(own -> own.tick(progress));
             if (due.isPresent()) {
-                AtomicFiles.write(file, Json.bytes(new Stored(cluster(), due.get())));
+                GuardedFile.state(file).write(Json.bytes(new Stored(cluster(), due.get())));
                 tell(() -> machine.saved(due.get()));
             }
             verdict.ifPresent(_ -> greeting.nudge());

@@ -1,7 +1,6 @@
 package org.posthouse.agent;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -12,7 +11,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Node;
 import org.posthouse.cluster.recovery.SiteSwitch;
 import org.posthouse.link.call.LinkCall;
-import org.posthouse.wire.AtomicFiles;
+import org.posthouse.wire.damage.GuardedFile;
 
 /// What `site switch` on a stopped node asks the running nodes of its site. It needs no majority.
 public final class SwitchCall {
@@ -51,7 +50,7 @@ public final class SwitchCall {
             throw new IOException("it is still starting");
         }
         if (question.version() > image.version()) {
-            AtomicFiles.write(settings.folder().resolve(ASKED_FILE), Json.bytes(question));
+            GuardedFile.state(settings.folder().resolve(ASKED_FILE)).write(Json.bytes(question));
         }
         Path agent = settings.folder().resolve("agent");
         String self = settings.node();
@@ -72,10 +71,10 @@ public final class SwitchCall {
     /// The node that last asked this one, if it knew more than this image. A node that was away for long may have
     /// heard of no other in its site, and must not switch alone.
     public static Optional<Node> askedBy(Path nodeFolder, ClusterImage image) throws IOException {
-        Path file = nodeFolder.resolve(ASKED_FILE);
-        return Files.notExists(file)
+        GuardedFile file = GuardedFile.state(nodeFolder.resolve(ASKED_FILE));
+        return !file.exists()
                 ? Optional.empty()
-                : Optional.of(Json.read(Files.readAllBytes(file), Question.class))
+                : Optional.of(Json.read(file.read(), Question.class))
                         .filter(question -> question.version() > image.version())
                         .map(Question::node);
     }

@@ -13,6 +13,7 @@ import org.posthouse.wire.Balancers;
 import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.Listener;
 import org.posthouse.wire.TextFile;
+import org.posthouse.wire.damage.GuardedFile;
 
 /// `access.json` in the folder of a node or a front end, read when its process starts: who may connect how often, and
 /// whether OAuth 2 access tokens are taken. Everything has a default, the file too. docs/access.md says more.
@@ -59,6 +60,12 @@ public record AccessFile(
             Optional<String> discovery,
             Optional<Boolean> acceptUnverified) {}
 
+    /// The file in a process' folder.
+    public static GuardedFile guarded(Path folder) {
+        return GuardedFile.of(folder.resolve(NAME), GuardedFile.Kind.SETTINGS, content -> parse(content) != null)
+                .optional();
+    }
+
     /// Reads the file of a process.
     ///
     /// @throws IOException if it is there and cannot be used; the message says why
@@ -68,7 +75,7 @@ public record AccessFile(
             return JsonMappers.STRICT.readValue("{}", AccessFile.class);
         }
         try {
-            return parse(Files.readAllBytes(file));
+            return parse(guarded(folder).read());
         } catch (IOException e) {
             throw new IOException("cannot use " + file + ": " + e.getMessage(), e);
         }

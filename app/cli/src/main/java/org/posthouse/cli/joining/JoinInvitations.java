@@ -1,5 +1,7 @@
 package org.posthouse.cli.joining;
 
+import com.fasterxml.jackson.core.JacksonException;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -79,6 +81,8 @@ public record JoinInvitations(Machine machine) {
                     .filter(invitation -> invitation.expires() > System.currentTimeMillis());
         } catch (NoSuchFileException _) {
             return Optional.empty();
+        } catch (JacksonException | CharConversionException _) {
+            return Optional.empty(); // A damaged invitation admits nobody, and must not block the others.
         }
     }
 

@@ -22,6 +22,7 @@ import org.posthouse.feature.secrets.Keyring;
 import org.posthouse.feature.secrets.RotatingSecret;
 import org.posthouse.feature.secrets.Secrets;
 import org.posthouse.transport.WayOut;
+import org.posthouse.wire.damage.GuardedFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,9 +55,9 @@ public final class OutgoingWay implements Supplier<WayOut> {
     /// @throws IllegalArgumentException if it is neither `direct` nor a relay
     public static void write(Path file, Optional<String> to) throws IOException {
         if (to.isEmpty()) {
-            Files.deleteIfExists(file);
+            guarded(file).delete();
         } else {
-            Files.writeString(file, to.get());
+            guarded(file).write(to.get());
         }
     }
 
@@ -76,7 +77,7 @@ public final class OutgoingWay implements Supplier<WayOut> {
 
     static OutgoingMail trial(Path file) throws IOException {
         OutgoingMail inClear = new OutgoingMail(OutgoingMail.KEPT, true, "");
-        return Files.exists(file) ? inClear.to(Files.readString(file)) : inClear;
+        return Files.exists(file) ? inClear.to(guarded(file).readString()) : inClear;
     }
 
     private WayOut of(OutgoingMail set) throws IOException {
@@ -170,10 +171,15 @@ public final class OutgoingWay implements Supplier<WayOut> {
         if (Files.notExists(file)) {
             return Optional.empty();
         }
-        List<String> lines = Files.readAllLines(file);
+        List<String> lines = guarded(file).readString().lines().toList();
         if (lines.size() < 2) {
             throw new IOException(file + " must have the user on its first line and the password on its second");
         }
         return Optional.of(new WayOut.Login(lines.get(0).strip(), lines.get(1)));
+    }
+
+    /// The file [#LOGIN], or the one that says where a sample's mail leaves to.
+    public static GuardedFile guarded(Path file) {
+        return GuardedFile.text(file, GuardedFile.Kind.SETTINGS, "[^\\x00]+").optional();
     }
 }

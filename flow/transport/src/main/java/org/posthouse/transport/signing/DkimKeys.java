@@ -3,6 +3,7 @@ package org.posthouse.transport.signing;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,8 +27,9 @@ import org.posthouse.link.call.LinkCall;
 import org.posthouse.link.call.Offer;
 import org.posthouse.link.call.RequestCodec;
 import org.posthouse.mailauth.DkimKey;
-import org.posthouse.wire.AtomicFiles;
 import org.posthouse.wire.OwnFolder;
+import org.posthouse.wire.damage.DamageLog;
+import org.posthouse.wire.damage.GuardedFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,18 +85,38 @@ public final class DkimKeys implements Feature {
     public DkimKeys(Path folder, Supplier<List<Link>> peers) throws IOException {
         this.peers = peers;
         this.folder = folder;
-        if (Files.notExists(folder)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(folder, 2)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                String domain = file.getParent().getFileName().toString();
-                String selector = file.getFileName().toString();
-                if (NAME.matcher(selector).matches()) {
-                    keys.put(domain + " " + selector, DkimKey.read(domain, selector, Files.readString(file)));
-                }
+        for (GuardedFile file : files(folder)) {
+            String domain = file.path().getParent().getFileName().toString();
+            String selector = file.path().getFileName().toString();
+            try {
+                keys.put(domain + " " + selector, DkimKey.read(domain, selector, file.readString()));
+            } catch (NoSuchFileException | IllegalArgumentException _) {
+                DamageLog.lost(
+                        file.path(),
+                        "Unless another node has this DKIM key, make a new one with 'posthouse domain key'.");
             }
         }
+    }
+
+    /// The key files in a node's `dkim/`, also those of which only the spare is left.
+    public static List<GuardedFile> files(Path folder) throws IOException {
+        try (Stream<Path> files = Files.exists(folder) ? Files.walk(folder, 2) : Stream.empty()) {
+            return files.filter(Files::isRegularFile)
+                    .map(file ->
+                            file.resolveSibling(file.getFileName().toString().replace(GuardedFile.SPARE, "")))
+                    .filter(file -> NAME.matcher(file.getFileName().toString()).matches())
+                    .distinct()
+                    .sorted()
+                    .map(DkimKeys::guarded)
+                    .toList();
+        }
+    }
+
+    private static GuardedFile guarded(Path file) {
+        return GuardedFile.of(file, GuardedFile.Kind.KEY, content -> {
+            String text = new String(content, StandardCharsets.US_ASCII);
+            return text.indexOf(0) < 0 && DkimKey.read("", "", text) != null;
+        });
     }
 
     /// The newest key of a domain: selectors are named after their day.
@@ -113,9 +135,7 @@ public final class DkimKeys implements Feature {
         OwnFolder.make(folder);
         Path own = folder.resolve(domain);
         OwnFolder.make(own);
-        byte[] bytes = encoded.getBytes(StandardCharsets.UTF_8);
-        AtomicFiles.write(
-                own.resolve(selector), own.resolve(selector + "~"), out -> out.write(bytes), AtomicFiles.Sync.NONE);
+        guarded(own.resolve(selector)).write(encoded);
         keys.put(domain + " " + selector, key);
         LOG.info("{} has the DKIM key {} in a file now", domain, selector);
     }

@@ -41,6 +41,8 @@ class DkimKeysTest {
         assertThat(keys.key("example.org").orElseThrow().selector()).isEqualTo("ph20270101");
         assertThat(keys.key("example.or")).isEmpty();
         assertThat(keys.key("mail.example.org")).isEmpty();
+        Files.delete(folder.resolve("dkim/example.org/ph20270101"));
+        Files.writeString(folder.resolve("dkim/example.org/ph20280101"), "damaged, and without a spare");
         DkimKeys again = new DkimKeys(folder.resolve("dkim"), List::of);
         assertThat(again.key("example.org")).isEqualTo(keys.key("example.org"));
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("dkim"))))

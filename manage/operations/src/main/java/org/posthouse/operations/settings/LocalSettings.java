@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,10 +21,10 @@ import org.posthouse.services.machine.Installation;
 import org.posthouse.services.machine.Machine;
 import org.posthouse.services.machine.MachineService;
 import org.posthouse.smtp.SmtpOptions;
-import org.posthouse.wire.AtomicFiles;
 import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.Listener;
 import org.posthouse.wire.TextFile;
+import org.posthouse.wire.damage.GuardedFile;
 
 /// The [AccessFile] of a process on this machine, as settings.
 ///
@@ -131,16 +130,16 @@ record LocalSettings(Path folder, boolean frontEnd) {
         byte[] content = (file.toPrettyString() + "\n").getBytes(StandardCharsets.UTF_8);
         var _ = AccessFile.parse(content);
         if (!dryRun) {
-            AtomicFiles.write(folder.resolve(AccessFile.NAME), content);
+            AccessFile.guarded(folder).write(content);
         }
         return text(file.path(field), setting.standard());
     }
 
     private ObjectNode read() throws IOException {
         var _ = AccessFile.of(folder); // says what is wrong with it
-        Path file = folder.resolve(AccessFile.NAME);
-        return Files.exists(file)
-                ? JsonMappers.INDENTED.readValue(TextFile.utf8(Files.readAllBytes(file)), ObjectNode.class)
+        GuardedFile file = AccessFile.guarded(folder);
+        return file.exists()
+                ? JsonMappers.INDENTED.readValue(TextFile.utf8(file.read()), ObjectNode.class)
                 : JsonMappers.INDENTED.createObjectNode();
     }
 

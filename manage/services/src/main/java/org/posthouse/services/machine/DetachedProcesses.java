@@ -1,6 +1,7 @@
 package org.posthouse.services.machine;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -60,7 +61,12 @@ public final class DetachedProcesses {
     /// The process of a folder, if it lives (frozen counts as living).
     public static Optional<ProcessHandle> find(Path folder) throws IOException {
         try {
-            String[] words = Files.readString(folder.resolve("run/pid")).strip().split(" ");
+            String line = Files.readString(folder.resolve("run/pid"), StandardCharsets.ISO_8859_1)
+                    .strip();
+            if (!line.matches("\\d{1,18} \\S+")) {
+                return Optional.empty(); // It is not synced, and the next start writes it anew.
+            }
+            String[] words = line.split(" ");
             long pid = Long.parseLong(words[0]);
             return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).filter(_ -> startTicks(pid)
                     .equals(words[1]));

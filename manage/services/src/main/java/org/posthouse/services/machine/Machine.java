@@ -13,8 +13,8 @@ import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.ClientProtocol.Port;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FirstPlan;
-import org.posthouse.wire.AtomicFiles;
 import org.posthouse.wire.JsonMappers;
+import org.posthouse.wire.damage.GuardedFile;
 
 /// One machine of a real cluster, in a folder of its own (`/var/lib/posthouse`, say):
 ///
@@ -71,9 +71,9 @@ public record Machine(Path dir) implements Installation {
     }
 
     public static boolean holdsOne(Path dir) {
-        return Files.exists(dir.resolve(NODE_FILE))
+        return new Machine(dir).settings(MachineService.NODE).exists()
                 || Files.exists(dir.resolve(FRONT_END_FILE))
-                || Files.exists(dir.resolve(NODES_FILE));
+                || new Machine(dir).knownFile().exists();
     }
 
     // ---- the node
@@ -84,24 +84,24 @@ public record Machine(Path dir) implements Installation {
 
     /// The node that is to run here, if one is.
     public Optional<NodeFile> nodeFile() throws IOException {
-        return read(NODE_FILE, NodeFile.class);
+        return read(settings(MachineService.NODE), NodeFile.class);
     }
 
     /// Written last when a node is made or joins: a folder without it holds none.
     public void write(NodeFile file) throws IOException {
-        write(NODE_FILE, file);
+        write(settings(MachineService.NODE), file);
     }
 
     /// Marks the node as one that is to form this cluster.
     public void write(Forming forming) throws IOException {
-        write("node/" + NodeSetup.FORMING, forming);
+        write(NodeSetup.forming(nodeFolder()), forming);
     }
 
     public NodeSetup node() throws IOException {
         NodeFile file = nodeFile()
                 .orElseThrow(() -> new IOException("no node is to run here: " + dir + " has no " + NODE_FILE
                         + "; let this machine join with 'posthouse node join'"));
-        Optional<Forming> forming = read("node/" + NodeSetup.FORMING, Forming.class);
+        Optional<Forming> forming = read(NodeSetup.forming(nodeFolder()), Forming.class);
         Optional<ClusterImage> planned = forming.map(Forming::image);
         return new NodeSetup(
                 file.cluster(),
@@ -125,12 +125,12 @@ public record Machine(Path dir) implements Installation {
 
     /// The front end that is to run here, if one is.
     public Optional<FrontEndFile> frontEndFile() throws IOException {
-        return read(FRONT_END_FILE, FrontEndFile.class);
+        return read(settings(MachineService.FRONT_END), FrontEndFile.class);
     }
 
     /// Written last when a front end joins.
     public void write(FrontEndFile file) throws IOException {
-        write(FRONT_END_FILE, file);
+        write(settings(MachineService.FRONT_END), file);
     }
 
     public FrontEndSetup frontEnd() throws IOException {
@@ -167,7 +167,7 @@ public record Machine(Path dir) implements Installation {
 
     /// Notes where all nodes are.
     public void know(SortedMap<String, String> nodes) throws IOException {
-        write(NODES_FILE, nodes);
+        write(knownFile(), nodes);
     }
 
     /// Where nodes are by all that lies here, as [#known] has it.
@@ -196,16 +196,16 @@ public record Machine(Path dir) implements Installation {
     public void forget(String node) throws IOException {
         SortedMap<String, String> nodes = known();
         nodes.remove(node);
-        write(NODES_FILE, nodes);
+        write(knownFile(), nodes);
     }
 
     /// The nodes that the command line knows, as `HOST:PORT` of their links.
     public SortedMap<String, String> known() throws IOException {
-        Path file = dir.resolve(NODES_FILE);
+        GuardedFile file = knownFile();
         SortedMap<String, String> nodes = new TreeMap<>();
-        if (Files.exists(file)) {
+        if (file.exists()) {
             JsonMappers.STRICT
-                    .readTree(file.toFile())
+                    .readTree(file.read())
                     .properties()
                     .forEach(node -> nodes.put(node.getKey(), node.getValue().asText()));
         }
@@ -254,15 +254,30 @@ public record Machine(Path dir) implements Installation {
 
     // ---- files
 
-    private <T> Optional<T> read(String name, Class<T> type) throws IOException {
-        Path file = dir.resolve(name);
-        return Files.exists(file) ? Optional.of(JsonMappers.STRICT.readValue(file.toFile(), type)) : Optional.empty();
+    /// `node.json` or `front-end.json`. Deleting one removes its service, except for a node that has replicas.
+    public GuardedFile settings(MachineService service) {
+        return switch (service) {
+            case NODE -> {
+                GuardedFile file = GuardedFile.settings(service.file(this), NodeFile.class);
+                yield Files.exists(nodeFolder().resolve("raft")) ? file : file.optional();
+            }
+            case FRONT_END ->
+                GuardedFile.settings(service.file(this), FrontEndFile.class).optional();
+        };
     }
 
-    private void write(String name, Object content) throws IOException {
-        Path file = dir.resolve(name);
-        Files.createDirectories(file.getParent());
-        AtomicFiles.write(file, JsonMappers.INDENTED.writeValueAsBytes(content));
+    /// The file of [#known].
+    public GuardedFile knownFile() {
+        return GuardedFile.settings(dir.resolve(NODES_FILE), TreeMap.class);
+    }
+
+    private <T> Optional<T> read(GuardedFile file, Class<T> type) throws IOException {
+        return file.exists() ? Optional.of(JsonMappers.STRICT.readValue(file.read(), type)) : Optional.empty();
+    }
+
+    private void write(GuardedFile file, Object content) throws IOException {
+        Files.createDirectories(file.path().getParent());
+        file.write(JsonMappers.INDENTED.writeValueAsBytes(content));
     }
 
     private static SortedMap<String, InetSocketAddress> addresses(SortedMap<String, String> given) throws IOException {

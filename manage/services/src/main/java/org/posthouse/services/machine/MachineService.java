@@ -27,7 +27,7 @@ public enum MachineService {
     /// Those that are set up there.
     public static List<MachineService> of(Machine machine) {
         return Stream.of(values())
-                .filter(each -> Files.exists(each.file(machine))
+                .filter(each -> machine.settings(each).exists()
                         && !Files.exists(machine.dir().resolve(Machine.SETUP_BEGUN)))
                 .toList();
     }

@@ -10,6 +10,7 @@ import org.posthouse.mailstore.copy.StoreContents;
 import org.posthouse.replication.GroupContents;
 import org.posthouse.replication.SharedFolder;
 import org.posthouse.transport.node.OutgoingWay;
+import org.posthouse.wire.damage.GuardedFile;
 
 /// What the next epoch takes of a node's folder: who the node is, its virtual servers' indexes and bodies, and then its
 /// Raft groups: a log that goes further than an index is applied to it.
@@ -19,9 +20,11 @@ record NodeContents() implements SharedFolder.Contents {
 
     @Override
     public void forEach(Path epoch, SharedFolder.Taker taker) throws IOException {
-        for (String name : SMALL) {
-            if (Files.exists(epoch.resolve(name))) {
-                taker.copy(name);
+        for (String file : SMALL) {
+            for (String name : List.of(file, file + GuardedFile.SPARE)) {
+                if (Files.exists(epoch.resolve(name))) {
+                    taker.copy(name);
+                }
             }
         }
         Path store = epoch.resolve("store");

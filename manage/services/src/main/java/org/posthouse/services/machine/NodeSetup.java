@@ -2,12 +2,12 @@ package org.posthouse.services.machine;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.UUID;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.wire.damage.GuardedFile;
 
 /// What a node's process is told, before it can ask anybody.
 ///
@@ -40,6 +40,11 @@ public record NodeSetup(
 
     /// The node has formed its groups: never again.
     public void formed() throws IOException {
-        Files.deleteIfExists(folder.resolve(FORMING));
+        forming(folder).delete();
+    }
+
+    /// The file [#FORMING] in a node's folder.
+    public static GuardedFile forming(Path folder) {
+        return GuardedFile.state(folder.resolve(FORMING)).optional();
     }
 }

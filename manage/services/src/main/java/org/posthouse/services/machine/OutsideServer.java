@@ -18,7 +18,9 @@ import org.posthouse.wire.AtomicFiles;
 import org.posthouse.wire.BootClock;
 import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.OwnFolder;
+import org.posthouse.wire.Pem;
 import org.posthouse.wire.TlsIdentity;
+import org.posthouse.wire.damage.GuardedFile;
 
 /// A virtual server that a third-party cluster service starts, on whichever machine it decides: a cluster of one node
 /// with one virtual server, all of it in a folder that every one of those machines can mount:
@@ -65,24 +67,28 @@ public record OutsideServer(Path dir) {
                     JsonMappers.INDENTED.writeValueAsBytes(new Machine.Forming(plan, System.currentTimeMillis())));
         }
         // Last: a folder without it holds none.
-        AtomicFiles.write(dir.resolve(FILE), JsonMappers.INDENTED.writeValueAsBytes(settings));
+        guarded().write(JsonMappers.INDENTED.writeValueAsBytes(settings));
+    }
+
+    /// `server.json`.
+    public GuardedFile guarded() {
+        return GuardedFile.settings(dir.resolve(FILE), Settings.class);
     }
 
     /// Whether there is one in the folder.
     public boolean exists() {
-        return Files.exists(dir.resolve(FILE));
+        return guarded().exists();
     }
 
     /// What it was made with.
     ///
     /// @throws IOException if there is none here
     public Settings settings() throws IOException {
-        Path file = dir.resolve(FILE);
         if (!exists()) {
             throw new IOException("there is no virtual server for a cluster service to start in " + dir + " (" + FILE
                     + " is not there): is the folder mounted? 'posthouse server create' makes one");
         }
-        return JsonMappers.STRICT.readValue(file.toFile(), Settings.class);
+        return JsonMappers.STRICT.readValue(guarded().read(), Settings.class);
     }
 
     /// The kind of file system that it is on, as the kernel has it.
@@ -147,7 +153,7 @@ public record OutsideServer(Path dir) {
         Files.createDirectories(own);
         Authority.open(authority()).issuePeer("node:" + setup.name(), List.of(HOST), own);
         for (String file : List.of(TlsIdentity.SERVER_KEY_FILE, TlsIdentity.SERVER_CHAIN_FILE)) {
-            Files.copy(tls(file), own.resolve(file));
+            Pem.guarded(own.resolve(file)).write(Pem.guarded(tls(file)).read());
         }
     }
 

@@ -1,7 +1,6 @@
 package org.posthouse.services.machine;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,8 +13,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.posthouse.cluster.FirstPlan;
 import org.posthouse.cluster.FirstPlan.PlannedNode;
-import org.posthouse.wire.AtomicFiles;
 import org.posthouse.wire.JsonMappers;
+import org.posthouse.wire.damage.GuardedFile;
 
 /// A sample cluster: all nodes and front ends on this machine, each a process with a loopback address of its own.
 /// Kept in `DIR/cluster.json`; everything else about its layout follows from these few numbers.
@@ -96,17 +95,22 @@ public record SampleCluster(
                         + PORT_MAX);
     }
 
+    /// `DIR/cluster.json`.
+    public static GuardedFile guarded(Path dir) {
+        return GuardedFile.state(dir.resolve(FILE));
+    }
+
     /// The cluster that lies in a folder, if one does.
     static Optional<SampleCluster> load(Path dir) throws IOException {
-        Path file = dir.resolve(FILE);
-        return Files.exists(file)
-                ? Optional.of(JsonMappers.STRICT.readValue(file.toFile(), SampleCluster.class))
+        GuardedFile file = guarded(dir);
+        return file.exists()
+                ? Optional.of(JsonMappers.STRICT.readValue(file.read(), SampleCluster.class))
                 : Optional.empty();
     }
 
     /// Writes `DIR/cluster.json`, the last step of making a cluster: a folder without it holds none.
     public void save(Path dir) throws IOException {
-        AtomicFiles.write(dir.resolve(FILE), JsonMappers.INDENTED.writeValueAsBytes(this));
+        guarded(dir).write(JsonMappers.INDENTED.writeValueAsBytes(this));
     }
 
     /// `n1`, `n2`, ..., and `w1`, if there is a witness, but for those evicted.

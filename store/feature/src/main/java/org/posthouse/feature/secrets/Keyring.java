@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
-import org.posthouse.wire.Pem;
+import org.posthouse.wire.damage.GuardedFile;
 
 /// The keys with which secrets in the image are encrypted (AES-256-GCM), in a file of a node's folder: one in base64
 /// on each line. An encrypted secret is `ID:BASE64`, the id being the start of its key's hash; so a damaged line is
@@ -52,7 +52,11 @@ public final class Keyring {
 
     Keyring(Path file) throws IOException {
         this.file = file;
-        keys = parse(Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "");
+        keys = parse(guarded(file).exists() ? guarded(file).readString() : "");
+    }
+
+    public static GuardedFile guarded(Path file) {
+        return GuardedFile.text(file, GuardedFile.Kind.STATE, "(?:\\s*+" + LINE.pattern() + ")++\\s*");
     }
 
     private static Map<String, String> parse(String lines) {
@@ -87,7 +91,8 @@ public final class Keyring {
         Map<String, String> all = parse(lines);
         all.putAll(keys);
         if (all.size() > keys.size()) {
-            Pem.write(file, String.join("\n", all.values()) + "\n");
+            Files.createDirectories(file.toAbsolutePath().getParent());
+            guarded(file).writePrivate(String.join("\n", all.values()).getBytes(StandardCharsets.US_ASCII));
             keys = all;
         }
     }

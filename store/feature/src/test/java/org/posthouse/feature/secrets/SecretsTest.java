@@ -67,8 +67,8 @@ class SecretsTest {
         byte[] key = start("n1").srsKey();
         Files.writeString(file("n1"), "damaged");
         assertThat(start("n1").srsKey()).isEqualTo(key);
-        Files.delete(file("n1"));
-        Files.delete(file("n2"));
+        Keyring.guarded(file("n1")).delete();
+        Keyring.guarded(file("n2")).delete();
         start("n2");
         assertThatThrownBy(start("n1")::srsKey).hasMessageContaining("no other node provides it");
         assertThat(start("n3").srsKey()).isNotEqualTo(key).isEqualTo(start("n1").srsKey());
