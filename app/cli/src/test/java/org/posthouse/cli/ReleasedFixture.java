@@ -42,6 +42,7 @@ import org.posthouse.services.machine.DetachedProcesses;
 import org.posthouse.services.machine.FrontEndSetup;
 import org.posthouse.services.machine.NodeSetup;
 import org.posthouse.services.machine.Subprocess;
+import org.posthouse.testkit.FileKinds;
 import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.Wait;
@@ -72,6 +73,9 @@ abstract class ReleasedFixture {
         for (AutoCloseable each : running.reversed()) {
             each.close();
         }
+        assertThat(FileKinds.read().unknownIn(top.resolve("data")))
+                .as("files that " + FileKinds.PAGE + " lacks")
+                .isEmpty();
     }
 
     /// @param table in each row a command, and part of what it prints

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.faults.flow.NewsFeeding;
 import org.posthouse.faults.web.ConsoleCampaign;
 import org.posthouse.faults.web.WebmailCampaign;
+import org.posthouse.testkit.FileKinds;
 import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.RunningSample;
 import org.posthouse.testkit.Wait;
@@ -91,6 +92,9 @@ class CampaignsClusterTest {
         String owner =
                 CAMPAIGNS.cluster().status().virtualServer("vs1").orElseThrow().owner();
         CAMPAIGNS.holds("kill-rounds", "--rounds", "1", "--nodes", owner, "--rate", "30");
+        assertThat(FileKinds.read().unknownIn(CAMPAIGNS.cluster().folder()))
+                .as("files that " + FileKinds.PAGE + " lacks")
+                .isEmpty();
     }
 
     @Test
