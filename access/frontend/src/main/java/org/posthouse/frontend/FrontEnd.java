@@ -39,7 +39,6 @@ import org.posthouse.wire.Duplex;
 import org.posthouse.wire.Listener;
 import org.posthouse.wire.ServiceGate;
 import org.posthouse.wire.TrustedClock;
-import org.posthouse.wire.damage.DamageLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -78,7 +77,6 @@ public final class FrontEnd implements AutoCloseable {
     private final Set<SessionRelay> relays = ConcurrentHashMap.newKeySet();
     private final ResumeQueue resumes = new ResumeQueue();
     private final CountDownLatch closed = new CountDownLatch(1);
-    private volatile Optional<DamageLog> damage = Optional.empty();
 
     private FrontEnd(FrontEndSettings settings, PeerIdentity identity) throws IOException {
         this.settings = settings;
@@ -166,11 +164,6 @@ public final class FrontEnd implements AutoCloseable {
     /// Keeps the list of nodes in a file, so that a restart finds them after all have been replaced or moved.
     public void rememberNodesIn(Path file) {
         nodes.rememberIn(file);
-    }
-
-    /// Tells the nodes what is in this log, and closes it with the front end.
-    public void reportFrom(DamageLog found) {
-        damage = Optional.of(found);
     }
 
     /// Which log-in mechanisms the cluster wants offered.
@@ -319,7 +312,6 @@ public final class FrontEnd implements AutoCloseable {
         fields.put("holds", String.join(",", has.held()));
         fields.put("unable", String.join(",", has.unable()));
         fields.put("trouble", has.trouble());
-        damage.ifPresent(found -> fields.putAll(FrontEndHeartbeat.fields(found.entries())));
         fields.put(
                 "certificate-ends", Long.toString(links.certificate().expires().toEpochMilli()));
         for (Link link : links.standing()) {
@@ -387,7 +379,6 @@ public final class FrontEnd implements AutoCloseable {
     @Override
     public void close() {
         closed.countDown();
-        damage.ifPresent(DamageLog::close);
         addresses.leaving();
         tellNodes();
         drain.close();

@@ -60,7 +60,7 @@ public final class FrontEndProcess {
         TextSet.readAlsoFrom(setup.folder());
         ClockKeeper clock = new ClockKeeper(TrustedClock.system(), setup.folder());
         clock.resume();
-        FrontEnd frontEnd = start(setup, files);
+        FrontEnd frontEnd = serve(setup);
         files.watch();
         Thread.ofPlatform().daemon().name("warm-up").start(CipherSpeed::warmUp);
         clock.start(frontEnd::nodes);
@@ -92,10 +92,11 @@ public final class FrontEndProcess {
 
     /// Starts the front end in this process.
     public static FrontEnd start(FrontEndSetup setup) throws IOException {
-        return start(setup, SmallFiles.open(setup));
+        SmallFiles _ = SmallFiles.open(setup);
+        return serve(setup);
     }
 
-    private static FrontEnd start(FrontEndSetup setup, SmallFiles files) throws IOException {
+    private static FrontEnd serve(FrontEndSetup setup) throws IOException {
         Path tls = setup.tls();
         Renewal.beforeStart(tls, setup.authority());
         PeerIdentity identity = PeerIdentity.load(tls);
@@ -126,7 +127,7 @@ public final class FrontEndProcess {
                         .clients(access.listener(), access.through()),
                 identity);
         running.complete(started);
-        started.reportFrom(files.log());
+
         started.rememberNodesIn(setup.folder().resolve(FrontEndSetup.KNOWN_NODES));
         Readings.offer(setup.name(), setup.folder(), started.services(), started.incoming());
         TrustService.ofFrontEnd(started.services(), identity);

@@ -18,11 +18,9 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FrontEnds;
 import org.posthouse.cluster.heartbeat.Facts;
 import org.posthouse.feature.FrontEndExit;
-import org.posthouse.link.FrontEndHeartbeat;
 import org.posthouse.link.Link;
 import org.posthouse.wire.LogText;
 import org.posthouse.wire.TrustedClock;
-import org.posthouse.wire.damage.Damage;
 
 /// Front ends as this node hears them: each tells all nodes every 150 ms that it is there, what it carries, and which
 /// of the public addresses it has. The coordinator decides by it who holds those.
@@ -126,12 +124,6 @@ final class FrontEndTable {
     synchronized SortedMap<String, List<String>> unserved(ClusterImage image, ClusterImage groups) {
         return routes.unserved(
                 image, groups, millis.getAsLong(), TrustedClock.system().millis());
-    }
-
-    /// The damage that a front end last reported, oldest first. An earlier release reports none.
-    synchronized List<Damage> damage(String frontEnd) {
-        Heard last = heard.get(frontEnd);
-        return last == null ? List.of() : FrontEndHeartbeat.damage(last.fields);
     }
 
     /// As ways out for mail.

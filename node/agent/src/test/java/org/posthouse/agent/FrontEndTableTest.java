@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,16 +13,13 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.posthouse.cluster.FrontEnds;
 import org.posthouse.cluster.heartbeat.Facts;
-import org.posthouse.link.FrontEndHeartbeat;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkStream;
 import org.posthouse.link.Opening;
 import org.posthouse.link.PeerCertificate;
-import org.posthouse.wire.damage.Damage;
 
 class FrontEndTableTest {
 
@@ -208,21 +204,5 @@ class FrontEndTableTest {
         hear("node:n1", Map.of("name", "n1"));
         hear("front-end:f3", Map.of());
         assertThat(table.status(FrontEnds.NONE, true)).isEmpty();
-    }
-
-    @Test
-    void lastingDamageIsHeardAmongManyRepairs() {
-        List<Damage> found = new ArrayList<>(List.of(new Damage("tls/ca.pem", Damage.State.DAMAGED, "So it is.", 1)));
-        IntStream.range(2, 50).forEach(at -> found.add(new Damage("clock", Damage.State.REPAIRED, "\033[2J", at)));
-        Map<String, String> fields = new TreeMap<>(FrontEndHeartbeat.fields(found));
-        fields.put("name", "f1");
-        hear("front-end:f1", fields);
-        assertThat(table.damage("f1")).hasSize(10).startsWith(found.getFirst()).noneMatch(entry -> entry.detail()
-                .contains("\033"));
-        assertThat(table.damage("f1").getLast().at()).isEqualTo(49);
-
-        hear("front-end:f1", Map.of("name", "f1", "damage-0", "nonsense"));
-        assertThat(table.damage("f1")).isEmpty();
-        assertThat(table.damage("f2")).isEmpty();
     }
 }
