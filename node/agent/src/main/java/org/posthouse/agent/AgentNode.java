@@ -23,6 +23,7 @@ import org.posthouse.link.LinkStream;
 import org.posthouse.link.Opening;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StorageGroup;
+import org.posthouse.mailstore.segments.BodyBackup;
 import org.posthouse.wire.TrustedClock;
 import org.posthouse.wire.budget.RequestGate;
 import org.posthouse.wire.crash.CrashGuard;
@@ -106,6 +107,11 @@ public final class AgentNode implements LocalNode, CallRoutes {
     @Override
     public Optional<StorageGroup> replica(String group) {
         return agent().flatMap(started -> started.group(group));
+    }
+
+    @Override
+    public void repairBodiesFrom(BodyBackup backup) {
+        var _ = agent.thenAccept(started -> started.bodies.fallBackOn(backup));
     }
 
     @Override

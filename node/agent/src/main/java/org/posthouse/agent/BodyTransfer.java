@@ -6,9 +6,16 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.jobs.Background;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.LinkStream;
@@ -16,14 +23,32 @@ import org.posthouse.link.Links;
 import org.posthouse.link.Opening;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StorageGroup;
+import org.posthouse.mailstore.segments.BodyBackup;
+import org.posthouse.mailstore.segments.BodyRepairs;
 
 /// Bodies of messages between replicas, for the repair of damaged ones: streams of kind `body` ([PeerFiles]), with the
 /// fields `group` and `body`.
-///
-/// @param groups the replica of a virtual server in this process, by its name
-record BodyTransfer(Links links, Function<String, Optional<StorageGroup>> groups)
-        implements LinkService, BodyRepairs.Source {
+final class BodyTransfer implements LinkService {
     static final String KIND = "body";
+
+    /// Leaves a waiting reader the time to get the body from the next replica.
+    private static final Duration SILENCE_MAX = Duration.ofSeconds(4);
+
+    private final Links links;
+    private final Function<String, Optional<StorageGroup>> groups;
+    private final Supplier<ClusterImage> image;
+    private volatile BodyBackup backup; // null until the node's features have started
+
+    /// @param groups the replica of a virtual server in this process, by its name
+    BodyTransfer(Links links, Function<String, Optional<StorageGroup>> groups, Supplier<ClusterImage> image) {
+        this.links = links;
+        this.groups = groups;
+        this.image = image;
+    }
+
+    void fallBackOn(BodyBackup saved) {
+        backup = saved;
+    }
 
     @Override
     public void stream(Link from, LinkStream stream) throws IOException {
@@ -42,13 +67,39 @@ record BodyTransfer(Links links, Function<String, Optional<StorageGroup>> groups
         };
     }
 
-    @Override
-    public void fetch(String node, String virtualServer, long bodyId, Path into) throws IOException {
-        TreeMap<String, String> fields = new TreeMap<>();
-        fields.put("group", virtualServer);
-        fields.put("body", Long.toString(bodyId));
-        try (InputStream in = PeerFiles.ask(links, node, new Opening(KIND, fields), "body " + bodyId)) {
-            Files.copy(in, into, StandardCopyOption.REPLACE_EXISTING);
-        }
+    /// Makes the repairs of one virtual server on this node.
+    BodyRepairs repairs(HostedServer server, Path nodeFolder) {
+        return new BodyRepairs(server.name(), nodeFolder, Background.system(), new BodyRepairs.Sources() {
+            @Override
+            public Optional<StorageGroup> replica() {
+                return server.group();
+            }
+
+            @Override
+            public List<String> others() {
+                return server.others().stream()
+                        .filter(node -> links.link("node:" + node).isPresent())
+                        .toList();
+            }
+
+            @Override
+            public void fetch(String node, long bodyId, Path into) throws IOException {
+                var asked =
+                        new Opening(KIND, new TreeMap<>(Map.of("group", server.name(), "body", Long.toString(bodyId))));
+                try (InputStream in = PeerFiles.ask(links, node, asked, "body " + bodyId, SILENCE_MAX)) {
+                    Files.copy(in, into, StandardCopyOption.REPLACE_EXISTING);
+                }
+            }
+
+            @Override
+            public Optional<BodyBackup> backup() {
+                return Optional.ofNullable(backup);
+            }
+
+            @Override
+            public DirectoryImage directory() {
+                return image.get().directory();
+            }
+        });
     }
 }

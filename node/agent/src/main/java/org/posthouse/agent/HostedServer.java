@@ -1,5 +1,6 @@
 package org.posthouse.agent;
 
+import org.posthouse.mailstore.segments.BodyRepairer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +60,7 @@ final class HostedServer implements AutoCloseable {
     private final LocalStore store;
     private final Upkeep upkeep = new Upkeep();
     private final Services services;
-    private final BodyRepairs repairs;
+    private final BodyRepairer repairs;
     private final Divergences divergences;
     private final ReplicaDamage damage;
     private volatile Hosting hosting;
@@ -82,8 +83,7 @@ final class HostedServer implements AutoCloseable {
         this.damage = new ReplicaDamage(
                 name, around.folder().getParent(), around.cluster(), around.memory(), around.settings());
         this.store = new LocalStore(name, around.names(), around.image());
-        this.repairs = new BodyRepairs(
-                name, around.folder().resolveSibling("repair"), this::group, this::others, around.bodies());
+        this.repairs = around.bodies().repairs(this, around.folder().getParent());
         this.services = new Services(
                 name, Services.Threads.OWN, Services.Patience.DEFAULT, Heartbeats::millis, around.halt()::halt);
     }
@@ -362,7 +362,7 @@ final class HostedServer implements AutoCloseable {
 
     private void begin(int incarnation, Path mail, Gate gate, Beginning beginning) throws IOException {
         StorageGroup group =
-                new StorageGroup(mail, around.memory(), around.settings().withCorrupt(repairs::found), gate);
+                new StorageGroup(mail, around.memory(), around.settings().withRepairer(repairs), gate);
         gate.listen(new Gate.Listener() {
             @Override
             public void opened(Epoch epoch) {

@@ -84,6 +84,7 @@ public final class NodeAgent implements AutoCloseable {
     private final FormatHold formatHold;
     private final NodeMemory remembered;
     private final Links links;
+    final BodyTransfer bodies;
     private final Heartbeats heartbeats;
     private final Leases leases;
     private final ClusterMember cluster;
@@ -128,13 +129,13 @@ public final class NodeAgent implements AutoCloseable {
         rollbacks = new Rollbacks(settings, remembered, links, memory, this::cluster, this::servers);
         CopyTransfer copies = new CopyTransfer(links, this::hosted, this::image, rollbacks.forks());
         SnapshotTransfer snapshots = new SnapshotTransfer(links, this::host, copies);
-        BodyTransfer bodies = new BodyTransfer(links, this::group);
+        bodies = new BodyTransfer(links, this::group, this::image);
         host = ReplicationHost.start(replicationSettings(settings, snapshots));
         host.gate(rollbacks.watch());
         routes = new RouteAnnouncer(this::knownRoutes);
         leases = new Leases(settings.node(), links, new HolderClock(), process, this::leaseGranted);
         cluster = new ClusterMember(settings, host, remembered, links, heartbeats, leases, this::changed);
-        servers = new HostedServers(surroundings(bodies), types);
+        servers = new HostedServers(surroundings(), types);
         checks = new ReplicaChecks(links, servers, rollbacks.forks());
         imageChecks = new ImageChecks(links, cluster, servers);
         addresses = new PeerAddresses(settings, links, host, cluster);
@@ -148,7 +149,7 @@ public final class NodeAgent implements AutoCloseable {
         validation = new ScheduledValidation(settings.node(), cluster, links, tests);
         timer = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("agent-timer").factory());
-        register(settings.services(), snapshots, copies, bodies);
+        register(settings.services(), snapshots, copies);
         SwitchCall.register(settings, cluster, remembered);
         server = LinkServer.start(
                 new InetSocketAddress(settings.host(), settings.linkPort()),
@@ -157,7 +158,7 @@ public final class NodeAgent implements AutoCloseable {
                 settings.links());
     }
 
-    private Surroundings surroundings(BodyTransfer bodies) {
+    private Surroundings surroundings() {
         return new Surroundings(
                 settings.clusterId(),
                 settings.node(),
@@ -219,7 +220,7 @@ public final class NodeAgent implements AutoCloseable {
         return host;
     }
 
-    private void register(LinkServices services, SnapshotTransfer snapshots, CopyTransfer copies, BodyTransfer bodies) {
+    private void register(LinkServices services, SnapshotTransfer snapshots, CopyTransfer copies) {
         Heartbeats.NOTICE.takenBy(heartbeats::hear).register(services);
         services.register(SnapshotTransfer.KIND, LinkServices::nodes, snapshots);
         snapshots.backlogOffer().register(services);

@@ -43,12 +43,17 @@ final class PeerFiles {
     ///
     /// @param what for the error
     static InputStream ask(Links links, String node, Opening asked, String what) throws IOException {
+        return ask(links, node, asked, what, READ_TIMEOUT);
+    }
+
+    static InputStream ask(Links links, String node, Opening asked, String what, Duration silenceMax)
+            throws IOException {
         String peer = "node:" + node;
         LinkStream stream = asked.fields().containsKey("file")
                 ? links.openBulk(peer, asked)
                 : links.await(peer, LINK_WAIT).open(asked);
         try {
-            stream.readTimeout(READ_TIMEOUT);
+            stream.readTimeout(silenceMax);
             if (stream.input().read() != 0) {
                 throw new IOException(node + " did not begin to send " + what);
             }

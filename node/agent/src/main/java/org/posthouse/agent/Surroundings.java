@@ -34,7 +34,7 @@ record Surroundings(
         RouteAnnouncer routes,
         Leases leases,
         OwnershipAuthority ownershipAuthority,
-        BodyRepairs.Source bodies,
+        BodyTransfer bodies,
         StoreNames names,
         IntSupplier storeLevel,
         Supplier<ClusterImage> image,

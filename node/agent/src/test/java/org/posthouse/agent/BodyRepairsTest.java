@@ -9,14 +9,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.index.Keys;
+import org.posthouse.mailstore.index.Rows;
+import org.posthouse.mailstore.segments.DamagedSegments;
+import org.posthouse.mailstore.segments.StoredBody;
+import org.posthouse.wire.damage.DamageLog;
 
 /// A message whose bytes have rotted on one replica.
 class BodyRepairsTest {
@@ -37,16 +39,14 @@ class BodyRepairsTest {
         }
     }
 
-    /// Flips a bit of the newest message on this node.
-    private static void rot(Path node) throws IOException {
-        Path segment;
-        try (Stream<Path> files = Files.list(node.resolve("store/vs1/segments"))) {
-            segment = files.max(Path::compareTo).orElseThrow();
-        }
+    private static void rot(StorageGroup group, long bodyId) throws IOException {
+        Rows.Place place = Rows.Place.decode(group.index().get(Keys.place(bodyId, 0)));
+        Path segment = group.segments().file(place.segment());
+        assertThat(segment.toFile().setWritable(true)).isTrue();
         try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw")) {
-            file.seek(file.length() - 1);
+            file.seek(place.position() + place.space() - 1);
             int last = file.read();
-            file.seek(file.length() - 1);
+            file.seek(place.position() + place.space() - 1);
             file.write(last ^ 1);
         }
     }
@@ -70,45 +70,40 @@ class BodyRepairsTest {
                 // Replicas that agree at one entry may not all have applied the next.
                 StorageGroup has = cluster.agents.get(node).group("vs1").orElseThrow();
                 cluster.await("the message on " + node, () -> reads(has, bodyId, whole));
-                rot(cluster.folder(node));
+                rot(has, bodyId);
             }
             StorageGroup first =
                     cluster.agents.get(others.getFirst()).group("vs1").orElseThrow();
-            assertThatThrownBy(() -> read(first, bodyId))
-                    .isInstanceOfSatisfying(
-                            StoreException.class, e -> assertThat(e.kind()).isEqualTo(StoreException.Kind.CORRUPT));
+            try (MailStore.Body waiting = StoredBody.open(first, bodyId)) {
+                assertThat(waiting.stream(0, waiting.length())).hasBinaryContent(whole);
+            }
             for (String node : others) {
                 StorageGroup rotten = cluster.agents.get(node).group("vs1").orElseThrow();
                 cluster.await("its repair on " + node, () -> reads(rotten, bodyId, whole));
                 cluster.await(
                         "nothing to be left of it",
-                        () -> Files.notExists(cluster.folder(node).resolve("repair/vs1.body")));
+                        () -> Files.notExists(cluster.folder(node).resolve("repair/vs1.replicas")));
             }
 
-            // What nobody can give is asked for again when it is found again; wrong bytes are no body.
-            List<String> asked = new CopyOnWriteArrayList<>();
-            BodyRepairs repairs = new BodyRepairs(
-                    "vs1",
-                    folder.resolve("repair"),
-                    () -> Optional.of(first),
-                    () -> List.of("n8", "n9"),
-                    (node, server, body, into) -> {
-                        asked.add(node + " " + body);
-                        if (node.equals("n8")) {
-                            throw new IOException("no replica of vs1 here");
-                        }
-                        Files.writeString(into, "something else");
-                    });
-            for (int times = 1; times <= 2; times++) {
-                int expected = 2 * times;
-                cluster.await("both to be asked " + times + " times", () -> {
-                    repairs.found(bodyId, "a test says so"); // nothing while it is under way
-                    return asked.size() >= expected;
-                });
+            // Replicas that ask each other in vain do not wait for each other.
+            cluster.deliver("vs1", "to-be-lost");
+            long lost = cluster.newestBody("vs1");
+            byte[] text = read(cluster.agents.get(owner).group("vs1").orElseThrow(), lost);
+            for (NodeAgent agent : cluster.agents.values()) {
+                StorageGroup has = agent.group("vs1").orElseThrow();
+                cluster.await("the second message", () -> reads(has, lost, text));
+                cluster.await(
+                        "the end of the first repair",
+                        () -> Files.notExists(has.folder().resolve(DamagedSegments.FILE)));
             }
-            assertThat(List.copyOf(asked).subList(0, 4))
-                    .containsExactly("n8 " + bodyId, "n9 " + bodyId, "n8 " + bodyId, "n9 " + bodyId);
-            assertThat(read(first, bodyId)).isEqualTo(whole);
+            try (DamageLog log = DamageLog.open(cluster.folder(owner))) {
+                for (NodeAgent agent : cluster.agents.values()) {
+                    rot(agent.group("vs1").orElseThrow(), lost);
+                }
+                assertThatThrownBy(() -> StoredBody.open(first, lost)).hasMessageContaining("damaged");
+                cluster.await("its report on a node that was asked", () -> log.entries().stream()
+                        .anyMatch(each -> each.item().equals("store/vs1/bodies/" + lost)));
+            }
         }
     }
 }

@@ -18,6 +18,7 @@ import org.posthouse.link.Opening;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreRuntime;
+import org.posthouse.mailstore.segments.BodyBackup;
 import org.posthouse.wire.TrustedClock;
 import org.posthouse.wire.budget.RequestGate;
 import org.posthouse.wire.crash.CrashGuard;
@@ -64,6 +65,9 @@ public interface LocalNode {
     default Optional<StorageGroup> replica(String group) {
         return Optional.empty();
     }
+
+    /// Tells this node's replicas where to get a damaged body that no other replica has.
+    default void repairBodiesFrom(BodyBackup backup) {}
 
     Calls calls();
 

@@ -24,7 +24,7 @@ public class Bodies {
 
     /// Some bytes of a body, checked against its checksum at least once per opening.
     ///
-    /// @throws StoreException `CORRUPT` if it is damaged here
+    /// @throws StoreException `CORRUPT` if it is damaged here, and was not repaired in time
     public MailStore.Body open(long bodyId) {
         return StoredBody.open(source.group(), bodyId);
     }

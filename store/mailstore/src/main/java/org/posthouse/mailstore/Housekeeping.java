@@ -34,6 +34,7 @@ public final class Housekeeping implements AutoCloseable {
     private static final Duration ROUND_MAX = Duration.ofMinutes(5);
     private static final Duration EXPUNGED_ON_FULL_DISK = Duration.ofMinutes(10);
     private static final Duration SAVE_EVERY = Duration.ofMinutes(1);
+    private static final Duration VERIFY_EVERY = Duration.ofSeconds(10);
     private static final Duration FLUSH_EVERY = Duration.ofSeconds(10);
     private static final int FLUSH_BATCHES_MIN = 50;
     private static final int FAILURES_MAX = 5;
@@ -90,6 +91,7 @@ public final class Housekeeping implements AutoCloseable {
     private long expiredNanos;
     private long foldersNanos;
     private long savedNanos;
+    private long verifiedNanos;
     private long flushedNanos;
     private boolean moreToExpire;
     private boolean crowded;
@@ -196,12 +198,15 @@ public final class Housekeeping implements AutoCloseable {
     public void work(long nowNanos, boolean expires) throws IOException {
         if (!started) {
             started = true;
+            verifiedNanos = nowNanos - VERIFY_EVERY.toNanos();
             flushedNanos = nowNanos;
             savedNanos = nowNanos;
             scrubbedNanos = nowNanos;
         }
         Schedule now = schedule;
         boolean yields = yields();
+        verifyFiles(nowNanos);
+        group.settings().repairer().review(nowNanos);
         expire(nowNanos, now, expires);
         repair.round(nowNanos);
         compaction.round(nowNanos, now.compactEvery, crowded);
@@ -219,6 +224,20 @@ public final class Housekeeping implements AutoCloseable {
         scrubber.round(now, TimeUnit.SECONDS.toMillis(store.earliestSeconds()), Duration.ofNanos(nanos));
         if (store.hasRoom()) {
             summarizer.ifPresent(Summarizer::run);
+        }
+    }
+
+    private void verifyFiles(long nowNanos) {
+        if (nowNanos - verifiedNanos < VERIFY_EVERY.toNanos()) {
+            return;
+        }
+        verifiedNanos = nowNanos;
+        Lock using = group.use();
+        try {
+            progress.verify();
+            group.segments().damaged().verify();
+        } finally {
+            using.unlock();
         }
     }
 
@@ -344,6 +363,7 @@ public final class Housekeeping implements AutoCloseable {
             closed = true;
         }
         group.settings().background().await(round, CLOSE_TIMEOUT);
+        group.settings().repairer().forget();
         if (busy()) {
             StorageGroup.LOG.warn("Housekeeping of {} is still busy.", group.folder());
         } else {

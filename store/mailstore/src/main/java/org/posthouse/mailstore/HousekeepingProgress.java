@@ -1,13 +1,11 @@
 package org.posthouse.mailstore;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.ByteWriter;
 import org.posthouse.mailstore.index.Hashes;
-import org.posthouse.wire.AtomicFiles;
+import org.posthouse.mailstore.segments.BookkeepingFile;
 
 /// The positions of housekeeping's long passes, kept in a file across restarts. Without it they start over.
 public final class HousekeepingProgress {
@@ -24,24 +22,18 @@ public final class HousekeepingProgress {
     /// The first segment that may start with an uncompressed record of an earlier level.
     public int legacySegment;
 
-    private final Path file;
+    private final BookkeepingFile file;
     private byte[] saved = encode();
 
     public HousekeepingProgress(Path folder) {
-        file = folder.resolve(FILE);
-        try {
-            if (Files.exists(file)) {
-                decode(new ByteReader(Files.readAllBytes(file)));
-            }
-        } catch (IOException | RuntimeException e) {
-            StorageGroup.LOG.warn("Cannot read {}, scrubbing starts over: {}", file, e.toString());
-        }
+        file = new BookkeepingFile(folder.resolve(FILE));
+        file.load(bytes -> decode(new ByteReader(bytes)));
     }
 
-    private void decode(ByteReader checked) throws IOException {
+    private void decode(ByteReader checked) {
         byte[] fields = checked.blob();
-        if (checked.fixed32() != Hashes.crc32c(fields)) {
-            throw new IOException("wrong checksum");
+        if (fields.length == 0 || checked.fixed32() != Hashes.crc32c(fields)) {
+            throw new IllegalArgumentException("wrong checksum");
         }
         ByteReader in = new ByteReader(fields);
         lastScrubMillis = in.number();
@@ -64,19 +56,16 @@ public final class HousekeepingProgress {
 
     void save() {
         byte[] fields = encode();
-        if (Arrays.equals(fields, saved)) {
-            return;
-        }
-        try {
-            AtomicFiles.write(
-                    file,
-                    new ByteWriter(64)
-                            .blob(fields)
-                            .fixed32(Hashes.crc32c(fields))
-                            .done());
+        if (!Arrays.equals(fields, saved)) {
+            file.save(new ByteWriter(64)
+                    .blob(fields)
+                    .fixed32(Hashes.crc32c(fields))
+                    .done());
             saved = fields;
-        } catch (IOException e) {
-            StorageGroup.LOG.debug("cannot write {}, will retry", file, e); // The node reports a failing disk.
         }
+    }
+
+    void verify() {
+        file.verify();
     }
 }

@@ -30,7 +30,6 @@ import org.posthouse.mailstore.index.Meta;
 import org.posthouse.mailstore.index.RecentDigests;
 import org.posthouse.mailstore.index.Rows;
 import org.posthouse.mailstore.index.StoreMemory;
-import org.posthouse.mailstore.segments.BodyRepair;
 import org.posthouse.mailstore.segments.SegmentTable;
 import org.posthouse.mailstore.segments.Segments;
 import org.posthouse.mailstore.segments.StoredBody;
@@ -479,15 +478,12 @@ public final class StorageGroup implements ReplicatedState {
     /// @throws StoreException `GONE` if it is not here, `CORRUPT` if it is damaged here too, `NOT_OPEN` if this
     ///     replica is closed
     public MailStore.Body body(long bodyId) {
-        return StoredBody.open(this, bodyId);
+        return StoredBody.openWithoutWaiting(this, bodyId);
     }
 
-    /// Puts a body's bytes, as another replica has them, in the place of damaged ones.
-    ///
-    /// @param file has the bytes, and is left
-    /// @throws StoreException `REFUSED` if they are not that body's, `GONE` if it is not there any more
-    public void repairBody(long bodyId, Path file) throws IOException {
-        BodyRepair.repair(this, bodyId, file);
+    /// Whether this thread holds a lock that a repair would wait for.
+    public boolean blocksRepairs() {
+        return state.isHeldByCurrentThread() || (life.getReadHoldCount() > 0 && life.hasQueuedThreads());
     }
 
     /// Keeps index and segments from being closed or replaced until the lock is given back.

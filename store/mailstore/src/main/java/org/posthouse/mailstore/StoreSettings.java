@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.posthouse.jobs.Background;
 import org.posthouse.mailstore.derived.SummaryFormat;
+import org.posthouse.mailstore.segments.BodyRepairer;
 
 /// What can be set for one replica of a storage group. None of it is part of the replicated state: replicas may
 /// differ.
@@ -21,7 +22,7 @@ import org.posthouse.mailstore.derived.SummaryFormat;
 /// @param uses special uses of the mailboxes that a new user has beside INBOX, by their names
 /// @param fatal called when going on would break a promise (a body that cannot be brought to disk); must not
 ///     return in production
-/// @param corrupt told the id of each body found damaged, and what was found; must return at once
+/// @param repairer told of each body found damaged
 /// @param summaries how housekeeping makes them in advance; empty if it does not
 public record StoreSettings(
         long segmentBytesMax,
@@ -30,7 +31,7 @@ public record StoreSettings(
         long viewMessagesMax,
         SortedMap<String, String> uses,
         Consumer<Throwable> fatal,
-        BiConsumer<Long, String> corrupt,
+        BodyRepairer repairer,
         Optional<SummaryFormat> summaries,
         StoreRuntime runtime) {
 
@@ -61,6 +62,11 @@ public record StoreSettings(
                 StoreRuntime.system());
     }
 
+    /// Takes the id of a damaged body and what was found, and returns at once.
+    public BiConsumer<Long, String> corrupt() {
+        return repairer::request;
+    }
+
     public Background background() {
         return runtime.background();
     }
@@ -71,22 +77,22 @@ public record StoreSettings(
 
     public StoreSettings withFlushBytes(long bytes) {
         return new StoreSettings(
-                segmentBytesMax, bytes, reserveBytes, viewMessagesMax, uses, fatal, corrupt, summaries, runtime);
+                segmentBytesMax, bytes, reserveBytes, viewMessagesMax, uses, fatal, repairer, summaries, runtime);
     }
 
     public StoreSettings withSegmentBytesMax(long bytes) {
         return new StoreSettings(
-                bytes, flushBytes, reserveBytes, viewMessagesMax, uses, fatal, corrupt, summaries, runtime);
+                bytes, flushBytes, reserveBytes, viewMessagesMax, uses, fatal, repairer, summaries, runtime);
     }
 
     public StoreSettings withReserveBytes(long bytes) {
         return new StoreSettings(
-                segmentBytesMax, flushBytes, bytes, viewMessagesMax, uses, fatal, corrupt, summaries, runtime);
+                segmentBytesMax, flushBytes, bytes, viewMessagesMax, uses, fatal, repairer, summaries, runtime);
     }
 
     public StoreSettings withViewMessagesMax(long messages) {
         return new StoreSettings(
-                segmentBytesMax, flushBytes, reserveBytes, messages, uses, fatal, corrupt, summaries, runtime);
+                segmentBytesMax, flushBytes, reserveBytes, messages, uses, fatal, repairer, summaries, runtime);
     }
 
     public StoreSettings withUses(Map<String, String> mailboxes) {
@@ -97,7 +103,7 @@ public record StoreSettings(
                 viewMessagesMax,
                 new TreeMap<>(mailboxes),
                 fatal,
-                corrupt,
+                repairer,
                 summaries,
                 runtime);
     }
@@ -110,23 +116,28 @@ public record StoreSettings(
                 viewMessagesMax,
                 uses,
                 fatal,
-                corrupt,
+                repairer,
                 Optional.of(format),
                 runtime);
     }
 
     public StoreSettings withFatal(Consumer<Throwable> action) {
         return new StoreSettings(
-                segmentBytesMax, flushBytes, reserveBytes, viewMessagesMax, uses, action, corrupt, summaries, runtime);
+                segmentBytesMax, flushBytes, reserveBytes, viewMessagesMax, uses, action, repairer, summaries, runtime);
     }
 
+    /// For a replica whose bodies nobody repairs.
     public StoreSettings withCorrupt(BiConsumer<Long, String> report) {
+        return withRepairer(report::accept);
+    }
+
+    public StoreSettings withRepairer(BodyRepairer other) {
         return new StoreSettings(
-                segmentBytesMax, flushBytes, reserveBytes, viewMessagesMax, uses, fatal, report, summaries, runtime);
+                segmentBytesMax, flushBytes, reserveBytes, viewMessagesMax, uses, fatal, other, summaries, runtime);
     }
 
     public StoreSettings withRuntime(StoreRuntime other) {
         return new StoreSettings(
-                segmentBytesMax, flushBytes, reserveBytes, viewMessagesMax, uses, fatal, corrupt, summaries, other);
+                segmentBytesMax, flushBytes, reserveBytes, viewMessagesMax, uses, fatal, repairer, summaries, other);
     }
 }

@@ -65,6 +65,13 @@ public interface StoreSnapshot extends Closeable {
     interface BodyReader {
         /// @param bytes to be read to their end, not closed
         void read(long bodyId, long length, InputStream bytes) throws IOException;
+
+        /// Called instead for a body that is damaged and could not be repaired.
+        ///
+        /// @return whether to go on without it
+        default boolean skip(long bodyId) throws IOException {
+            return false;
+        }
     }
 
     /// Takes one of a replica, by hard links: no body of it can be deleted until it is closed.

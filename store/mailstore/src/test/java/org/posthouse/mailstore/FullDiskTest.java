@@ -88,9 +88,9 @@ class FullDiskTest {
             assertThat(segments.synced()).containsEntry(writing.number, 0L);
         }
         segments.abandon(writing);
-        segments.sync();
+        assertThatThrownBy(segments::sync).hasMessageContaining("an earlier sync failed");
         assertThat(segments.numbers()).isEmpty();
-        segments.close();
+        assertThatThrownBy(segments::close).isInstanceOf(IOException.class);
     }
 
     /// Whoever asks for it: before a flush, in a checkpoint, after compaction, at the end.

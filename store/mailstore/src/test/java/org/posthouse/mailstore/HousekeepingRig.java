@@ -11,6 +11,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -22,6 +23,8 @@ import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.index.Keys;
 import org.posthouse.mailstore.index.Rows.Place;
+import org.posthouse.mailstore.segments.BodyRepair;
+import org.posthouse.mailstore.segments.BodyRepairer;
 import org.posthouse.mailstore.segments.CompactionBudget;
 import org.posthouse.replication.LocalLog;
 
@@ -43,13 +46,19 @@ public final class HousekeepingRig implements AutoCloseable {
     public long freeBytesMin = Long.MAX_VALUE;
 
     private final Path folder;
+    private final BodyRepairer repairer;
     private final Random random = new Random(1);
     private final Map<Integer, Long> occupied = new HashMap<>();
     private Housekeeping.Schedule schedule = schedule(0, Duration.ZERO);
     private long second = 1;
 
     public HousekeepingRig(Path folder, int level) {
+        this(folder, level, Optional.empty());
+    }
+
+    HousekeepingRig(Path folder, int level, Optional<BodyRepairer> repairer) {
         this.folder = folder;
+        this.repairer = repairer.orElse((body, _) -> corrupt.add(body));
         open();
         store.raise(level).join();
     }
@@ -58,7 +67,7 @@ public final class HousekeepingRig implements AutoCloseable {
         StoreSettings settings = StoreSettings.defaults()
                 .withSegmentBytesMax(SEGMENT_BYTES)
                 .withReserveBytes(SEGMENT_BYTES)
-                .withCorrupt((body, _) -> corrupt.add(body));
+                .withRepairer(repairer);
         group = new StorageGroup(folder, StoreFixture.MEMORY, settings, new Gate("n1.1"));
         store = new StoreService(group, new LocalLog(group), () -> second * 1000);
         group.gate().leaderReady(1);
@@ -150,7 +159,7 @@ public final class HousekeepingRig implements AutoCloseable {
     /// Repairs what was reported, as from another replica.
     void repair() throws IOException {
         for (long body : corrupt) {
-            group.repairBody(body, Files.write(folder.resolve("fetched"), mail.get(body)));
+            BodyRepair.repair(group, Map.of(body, Files.write(folder.resolve("fetched"), mail.get(body))));
         }
         corrupt.clear();
     }

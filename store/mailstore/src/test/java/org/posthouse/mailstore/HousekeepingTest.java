@@ -29,6 +29,7 @@ import org.posthouse.mailstore.StoreException.Kind;
 import org.posthouse.mailstore.apply.Expiry;
 import org.posthouse.mailstore.index.Digest;
 import org.posthouse.mailstore.index.Keys;
+import org.posthouse.mailstore.segments.BodyRepair;
 import org.posthouse.mailstore.segments.SegmentRecord;
 import org.posthouse.testkit.Wait;
 
@@ -319,9 +320,9 @@ final class HousekeepingTest {
         assertThat(corrupt).containsExactly(damaged);
         Path fetched = folder.resolve("fetched");
         Files.write(fetched, new byte[18]);
-        assertThatThrownBy(() -> at.group.repairBody(damaged, fetched)).isInstanceOf(StoreException.class);
+        assertThat(BodyRepair.repair(at.group, Map.of(damaged, fetched))).isEmpty();
         Files.writeString(fetched, "the second message");
-        at.group.repairBody(damaged, fetched);
+        BodyRepair.repair(at.group, Map.of(damaged, fetched));
         assertThat(at.text(inbox, 2)).isEqualTo("the second message");
         corrupt.clear();
         minutes(3);

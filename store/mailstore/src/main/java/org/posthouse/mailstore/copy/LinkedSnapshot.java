@@ -8,6 +8,7 @@ import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -25,7 +26,6 @@ import org.posthouse.mailstore.Bodies;
 import org.posthouse.mailstore.DeliveryRecords;
 import org.posthouse.mailstore.Gate;
 import org.posthouse.mailstore.KeptBody;
-import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.Memos;
 import org.posthouse.mailstore.ObjectNumbers;
@@ -58,6 +58,7 @@ public final class LinkedSnapshot implements StoreSnapshot {
 
     private static final int MEMO_PAGE_BYTES = 512 << 10;
     private static final int QUEUED_AT_ONCE = 200;
+    private static final Duration REPAIR_WAIT_MAX = Duration.ofMinutes(2);
 
     private final StoreMemory memory = new StoreMemory(4 << 20, 1 << 20);
     private final StorageGroup group;
@@ -225,26 +226,35 @@ public final class LinkedSnapshot implements StoreSnapshot {
 
     @Override
     public void bodies(List<Long> ids, BodyReader reader) throws IOException {
-        for (long id : ids) {
-            try (MailStore.Body body = group.body(id)) {
-                reader.read(id, body.length(), body.stream(0, body.length()));
-            } catch (StoreException e) {
-                throw unreadable(id, e);
-            }
-        }
+        read(ids, reader, false);
     }
 
     @Override
     public void storedBodies(List<Long> ids, BodyReader reader) throws IOException {
-        LongFunction<StoredBody> opener =
-                StoredBody.recordOpener(group, ids.stream().mapToLong(id -> id).toArray());
+        read(ids, reader, true);
+    }
+
+    /// A damaged body is read from the replica, once it is repaired there.
+    private void read(List<Long> ids, BodyReader reader, boolean asStored) throws IOException {
+        LongFunction<StoredBody> opener = StoredBody.checkingOpener(
+                group, ids.stream().mapToLong(id -> id).toArray(), REPAIR_WAIT_MAX);
         for (long id : ids) {
+            boolean begun = false;
             try (StoredBody body = opener.apply(id)) {
-                var length = new ByteArrayInputStream(
-                        ByteBuffer.allocate(Long.BYTES).putLong(body.length()).array());
-                reader.read(id, Long.BYTES + body.recordBytes(), new SequenceInputStream(length, body.records()));
+                begun = true;
+                if (asStored) {
+                    var length = new ByteArrayInputStream(ByteBuffer.allocate(Long.BYTES)
+                            .putLong(body.length())
+                            .array());
+                    reader.read(id, Long.BYTES + body.recordBytes(), new SequenceInputStream(length, body.records()));
+                } else {
+                    reader.read(id, body.length(), body.stream(0, body.length()));
+                }
             } catch (StoreException e) {
-                throw unreadable(id, e);
+                // With a cause, it is the index or the machine that has failed, and not this body.
+                if (begun || e.getCause() != null || !reader.skip(id)) {
+                    throw unreadable(id, e);
+                }
             }
         }
     }

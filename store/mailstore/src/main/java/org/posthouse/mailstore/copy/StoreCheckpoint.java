@@ -12,6 +12,7 @@ import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.index.FormerLayout;
 import org.posthouse.mailstore.index.Index;
 import org.posthouse.mailstore.index.Rows;
+import org.posthouse.mailstore.segments.SegmentFiles;
 import org.posthouse.mailstore.segments.Segments;
 import org.posthouse.replication.Durable;
 import org.posthouse.replication.ReplicatedState;
@@ -22,6 +23,7 @@ import org.rocksdb.RocksDB;
 /// Hard links of a replica's index and segments. Entries wait only while the content is fixed; the files are kept from
 /// being deleted and are linked afterwards.
 public final class StoreCheckpoint implements ReplicatedState.PendingCheckpoint {
+    private final StorageGroup group;
     private final SnapshotBuilder into;
     private final Index index;
     private final Segments segments;
@@ -30,6 +32,7 @@ public final class StoreCheckpoint implements ReplicatedState.PendingCheckpoint 
 
     /// Under the group's `state`, with no segment open and everything flushed.
     public StoreCheckpoint(StorageGroup group, SnapshotBuilder into) {
+        this.group = group;
         this.into = into;
         index = group.index();
         segments = group.segments();
@@ -45,9 +48,7 @@ public final class StoreCheckpoint implements ReplicatedState.PendingCheckpoint 
             linkIndex();
             Files.createDirectories(into.folder().resolve("segments"));
             for (var segment : rows.segments().entrySet()) {
-                Path file = segments.file(segment.getKey());
-                Rows.SegmentRow row = segment.getValue();
-                into.link(new CheckpointFile("segments/" + file.getFileName(), row.length(), row.crc32c()), file);
+                linkSegment(segment.getKey(), segment.getValue());
             }
         } finally {
             try {
@@ -56,6 +57,20 @@ public final class StoreCheckpoint implements ReplicatedState.PendingCheckpoint 
             } finally {
                 using.unlock();
             }
+        }
+    }
+
+    /// A damaged segment is linked like any other: it may have to stay for as long as one of its messages does.
+    private void linkSegment(int number, Rows.SegmentRow row) throws IOException {
+        Path file = segments.file(number);
+        var listed = new CheckpointFile("segments/" + file.getFileName(), row.length(), row.crc32c());
+        try {
+            into.link(listed, file);
+        } catch (IOException e) {
+            if (!SegmentFiles.restoreLength(group, number, row.length())) {
+                throw e;
+            }
+            into.link(listed, file);
         }
     }
 

@@ -6,11 +6,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.locks.Lock;
+import java.util.zip.CRC32C;
+import org.posthouse.mailstore.Bodies;
+import org.posthouse.mailstore.KeptBody;
 import org.posthouse.mailstore.Limits;
 import org.posthouse.mailstore.StorageGroup;
-import org.posthouse.mailstore.StoreException;
-import org.posthouse.mailstore.StoreException.Kind;
+import org.posthouse.mailstore.StoreSource;
 import org.posthouse.mailstore.apply.Transaction;
 import org.posthouse.mailstore.copy.FileSums;
 import org.posthouse.mailstore.index.Hashes;
@@ -18,73 +24,111 @@ import org.posthouse.mailstore.index.Keys;
 import org.posthouse.mailstore.index.Rows;
 import org.posthouse.mailstore.index.Rows.Place;
 
-/// Puts a body's bytes, as another replica has them, in the place of damaged ones.
+/// Puts good copies of bodies in the place of damaged ones.
 public final class BodyRepair {
     private BodyRepair() {}
 
-    public static void repair(StorageGroup group, long bodyId, Path file) throws IOException {
+    /// Writes them to one new segment.
+    ///
+    /// @param files by body id; one that is missing, or differs from its body's length or checksum, is ignored
+    /// @return the bodies that were repaired
+    public static Set<Long> repair(StorageGroup group, Map<Long, Path> files) throws IOException {
         Lock using = group.use();
         try {
-            byte[] value = group.index().get(Keys.body(bodyId));
-            if (value == null) {
-                throw new StoreException(Kind.GONE, "body " + bodyId + " no longer exists");
+            Map<Long, Path> verified = new TreeMap<>();
+            for (Map.Entry<Long, Path> file : files.entrySet()) {
+                if (matches(group, file.getKey(), file.getValue())) {
+                    verified.put(file.getKey(), file.getValue());
+                }
             }
-            Rows.BodyRow row = Rows.BodyRow.decode(value);
-            if (row.length() != Files.size(file) || row.crc32c() != FileSums.crc32c(file)) {
-                throw new StoreException(Kind.REFUSED, "content mismatch for body " + bodyId);
+            if (!verified.isEmpty()) {
+                write(group, verified);
             }
-            markDamaged(group, bodyId);
-            Segments segments = group.segments();
-            Segments.Writing to = segments.begin();
-            List<Place> places = new ArrayList<>();
-            long offset = 0;
-            try (InputStream bytes = Files.newInputStream(file)) {
-                do {
-                    byte[] piece = bytes.readNBytes(Limits.INLINE_BYTES_MAX);
-                    places.add(segments.append(to, bodyId, offset, piece, Hashes.crc32c(piece), group.level()));
-                    offset += piece.length;
-                } while (offset < row.length());
-            } catch (IOException | RuntimeException e) {
-                segments.abandon(to);
-                throw e;
-            }
-            segments.writtenUp(to.number);
-            group.sync();
-            commit(group, bodyId, places, Segments.closed(to));
-            group.index().flush(true); // The log cannot replay a repair.
+            return verified.keySet();
         } finally {
             using.unlock();
         }
     }
 
-    /// The damage may have been found through another link to the files, as by a backup. Reading marks it here too.
-    private static void markDamaged(StorageGroup group, long bodyId) throws IOException {
-        List<SegmentRewrite.Piece> pieces = new ArrayList<>();
-        byte[] prefix = Keys.places(bodyId);
-        group.index().scan(prefix, prefix, (key, value) -> pieces.add(SegmentRewrite.Piece.of(key, value)));
-        for (SegmentRewrite.Piece piece : pieces) {
-            byte[] _ = piece.read(group.segments());
+    private static boolean matches(StorageGroup group, long bodyId, Path file) throws IOException {
+        return Files.exists(file)
+                && Optional.of(new KeptBody(bodyId, Files.size(file), FileSums.crc32c(file)))
+                        .equals(new Bodies(StoreSource.of(group)).find(bodyId));
+    }
+
+    private static void write(StorageGroup group, Map<Long, Path> files) throws IOException {
+        Segments segments = group.segments();
+        Segments.Writing to = segments.begin();
+        List<SegmentRewrite.Piece> written = new ArrayList<>();
+        for (long bodyId : files.keySet()) {
+            try (InputStream bytes = Files.newInputStream(files.get(bodyId))) {
+                long offset = 0;
+                byte[] piece = bytes.readNBytes(Limits.INLINE_BYTES_MAX);
+                do {
+                    Place place = segments.append(to, bodyId, offset, piece, Hashes.crc32c(piece), group.level());
+                    written.add(new SegmentRewrite.Piece(bodyId, offset, place));
+                    offset += piece.length;
+                    piece = bytes.readNBytes(Limits.INLINE_BYTES_MAX);
+                } while (piece.length > 0);
+            } catch (IOException | RuntimeException e) {
+                segments.abandon(to);
+                throw e;
+            }
+        }
+        segments.writtenUp(to.number);
+        group.sync();
+        commit(group, written, Segments.closed(to));
+        group.index().flush(true); // The log cannot replay a repair.
+    }
+
+    /// Whether a body needs no repair after all. Reading it also marks its damaged segments, which a reader of another
+    /// link to the files, such as a backup, has not done.
+    static boolean readsWhole(StorageGroup group, KeptBody body) throws IOException {
+        Lock using = group.use();
+        try {
+            CRC32C sum = new CRC32C();
+            long length = 0;
+            List<SegmentRewrite.Piece> pieces = pieces(group, body.bodyId());
+            boolean whole = !pieces.isEmpty();
+            for (SegmentRewrite.Piece piece : pieces) {
+                SegmentFiles.relink(group, piece.place().segment());
+                byte[] record = piece.read(group.segments());
+                byte[] plain = record == null ? null : SegmentRecord.unpack(record);
+                whole &= plain != null;
+                if (whole) {
+                    sum.update(plain);
+                    length += plain.length;
+                }
+            }
+            return whole && length == body.length() && (int) sum.getValue() == body.crc32c();
+        } finally {
+            using.unlock();
         }
     }
 
-    private static void commit(StorageGroup group, long bodyId, List<Place> places, Segments.Closed to) {
+    private static List<SegmentRewrite.Piece> pieces(StorageGroup group, long bodyId) {
+        List<SegmentRewrite.Piece> pieces = new ArrayList<>();
+        byte[] prefix = Keys.places(bodyId);
+        group.index().scan(prefix, prefix, (key, value) -> pieces.add(SegmentRewrite.Piece.of(key, value)));
+        return pieces;
+    }
+
+    private static void commit(StorageGroup group, List<SegmentRewrite.Piece> written, Segments.Closed to) {
         group.state.lock();
         try (Transaction rows = new Transaction(group.index(), group.hotRows())) {
-            boolean alive = rows.get(Keys.body(bodyId)) != null;
             long live = 0;
-            if (alive) {
-                byte[] prefix = Keys.places(bodyId);
-                group.index().scan(prefix, prefix, (key, value) -> {
-                    rows.putLocal(key, null);
-                    lessLive(group, rows, Place.decode(value));
-                    return true;
-                });
-                long offset = 0;
-                for (Place place : places) {
-                    rows.putLocal(Keys.place(bodyId, offset), place.encode());
-                    offset += place.length();
-                    live += place.space();
+            for (SegmentRewrite.Piece piece : written) {
+                if (rows.get(Keys.body(piece.bodyId())) == null) {
+                    continue;
                 }
+                if (piece.offset() == 0) {
+                    for (SegmentRewrite.Piece old : pieces(group, piece.bodyId())) {
+                        rows.putLocal(old.key(), null);
+                        lessLive(group, rows, old.place());
+                    }
+                }
+                rows.putLocal(piece.key(), piece.place().encode());
+                live += piece.place().space();
             }
             rows.writeLocal(Keys.segment(to.number()), new Rows.SegmentRow(to.length(), to.crc32c(), live).encode());
             group.segments().rowChanged(to.number());

@@ -13,11 +13,13 @@ import org.posthouse.mailstore.HousekeepingProgress;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.index.IndexDamage;
 import org.posthouse.mailstore.index.Keys;
+import org.posthouse.mailstore.index.Meta;
+import org.posthouse.mailstore.index.Rows;
 import org.posthouse.mailstore.index.Rows.Place;
 import org.rocksdb.RocksDBException;
 
 /// Reads everything slowly and compares checksums, so that damage is found while another replica can still mend it.
-/// A pass covers all records, dead ones too, of the segments that were closed when it began, then the index' tables.
+/// A pass covers all records, dead ones too, of the segments that existed when it began, then the index' tables.
 /// A failed read puts the segment among the [DamagedSegments].
 public final class Scrubber {
     /// A pass that is late runs at most so many times as fast as one on time.
@@ -25,12 +27,16 @@ public final class Scrubber {
 
     private static final Duration ROUND_MAX = Duration.ofSeconds(2);
 
+    /// A small store has a pass in each round, and only some of them read the open segment.
+    private static final Duration OPEN_SEGMENT_EVERY = Duration.ofMinutes(1);
+
     private final StorageGroup group;
     private final HousekeepingProgress progress;
     private final IntConsumer legacyFound;
     private Segments segments;
     private long position; // in the current segment
     private NavigableMap<Long, Path> tables; // that are left; null while segments are
+    private long openDueInMillis;
     private long creditBytes;
     private long doneBytes;
     private long totalBytes;
@@ -61,6 +67,7 @@ public final class Scrubber {
             if (progress.scrubEnd == 0 || segments != group.segments()) {
                 resume(nowMillis);
             }
+            openDueInMillis -= elapsed.toMillis();
             creditBytes = Math.min(creditBytes, 0) + bytesPerSecond(schedule, nowMillis) * elapsed.toMillis() / 1000;
             long deadline = group.settings().background().nanos() + ROUND_MAX.toNanos();
             while (progress.scrubEnd != 0 && mayGoOn(deadline)) {
@@ -120,7 +127,9 @@ public final class Scrubber {
     }
 
     private void scrubSegment(long deadlineNanos) throws IOException {
-        int number = nextSegment();
+        Meta meta = group.meta();
+        int open = openDueInMillis > 0 ? 0 : meta.segmentOpen;
+        int number = open > 0 && open >= progress.scrubSegment ? Math.min(open, nextSegment()) : nextSegment();
         if (number >= progress.scrubEnd) {
             tables = listTables().tailMap(progress.scrubTable, true);
             return;
@@ -129,7 +138,11 @@ public final class Scrubber {
             progress.scrubSegment = number;
             position = 0;
         }
-        long length = SegmentRewrite.row(group.index(), number).length();
+        Rows.SegmentRow row = SegmentRewrite.row(group.index(), number);
+        long length = row == null ? meta.segmentLength : row.length();
+        if (segments.lengthOnDisk(number) < length) { // A deleted file can be read for as long as it is open.
+            segments.damaged().add(number);
+        }
         while (position < length && mayGoOn(deadlineNanos)) {
             SegmentRecord header = segments.header(number, position);
             long bytes = length - position; // After damage, SegmentRepair verifies the rest.
@@ -146,6 +159,7 @@ public final class Scrubber {
             count(bytes);
         }
         if (position >= length) {
+            openDueInMillis = row == null ? OPEN_SEGMENT_EVERY.toMillis() : openDueInMillis;
             progress.scrubSegment++;
             position = 0;
         }

@@ -13,6 +13,7 @@ import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.index.Keys;
 import org.posthouse.mailstore.index.Rows.SegmentRow;
 import org.posthouse.mailstore.segments.SegmentRewrite.Piece;
+import org.posthouse.wire.damage.DamageLog;
 
 /// Gets rid of [DamagedSegments]: reports their unreadable bodies to [StoreSettings#corrupt] until those are repaired
 /// or gone, then rewrites the rest. On housekeeping's thread.
@@ -84,7 +85,7 @@ public final class SegmentRepair {
             if (deleted > 0) {
                 group.segmentsDeleted(deleted, true);
                 forget(number);
-                StorageGroup.LOG.info("Replaced damaged segment {} in {}.", number, group.folder());
+                DamageLog.repaired(segments.file(number), "The mail in it was written to new files.");
             }
         }
         return true;

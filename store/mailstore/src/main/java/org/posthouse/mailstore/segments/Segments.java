@@ -50,6 +50,7 @@ public final class Segments implements Closeable {
     private final Set<Integer> changedRows = ConcurrentHashMap.newKeySet();
     private final DamagedSegments damaged;
     private int deferrals; // under filesLock
+    private IOException syncFailure; // under syncLock
     private Writing open; // of the applying thread
 
     /// One closed segment, as it goes into its row.
@@ -93,7 +94,7 @@ public final class Segments implements Closeable {
     }
 
     /// Every read that fails adds its segment to these.
-    DamagedSegments damaged() {
+    public DamagedSegments damaged() {
         return damaged;
     }
 
@@ -148,6 +149,12 @@ public final class Segments implements Closeable {
         Path file = file(number);
         Writing writing = new Writing(
                 number, file, FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE));
+        try {
+            pin(number); // Should the file be deleted, what is written to it can still be read and rewritten.
+        } catch (IOException e) {
+            writing.channel.close();
+            throw e;
+        }
         syncLock.lock();
         try {
             unsynced.add(writing);
@@ -266,16 +273,20 @@ public final class Segments implements Closeable {
     }
 
     /// A file that is not writable is closed and on disk for good; see [StoreContents].
-    private static void mark(Path file, boolean writable) {
+    static void mark(Path file, boolean writable) {
         if (!file.toFile().setWritable(writable)) {
             StorageGroup.LOG.debug("the mode of {} cannot be changed", file);
         }
     }
 
-    /// Brings every byte written so far to stable storage. What failed is not taken for done: it fails again.
+    /// Brings every byte written so far to stable storage. After one failure it always fails: the kernel may have
+    /// dropped the bytes, and would report success.
     public void sync() throws IOException {
         syncLock.lock();
         try {
+            if (syncFailure != null) {
+                throw new IOException("an earlier sync failed: " + syncFailure, syncFailure);
+            }
             boolean fresh = false;
             for (Writing writing : unsynced) {
                 long written = writing.length; // what is written during the force is forced again
@@ -296,8 +307,15 @@ public final class Segments implements Closeable {
                     writing.channel.close();
                     mark(writing.file, false);
                     each.remove();
+                    if (Files.notExists(writing.file)) {
+                        damaged.add(writing.number);
+                    }
+                    unpin(writing.number);
                 }
             }
+        } catch (IOException e) {
+            syncFailure = syncFailure == null ? e : syncFailure;
+            throw e;
         } finally {
             syncLock.unlock();
         }
@@ -322,7 +340,8 @@ public final class Segments implements Closeable {
         try {
             unsynced.remove(writing);
             writing.channel.close();
-            Files.deleteIfExists(writing.file);
+            unpin(writing.number);
+            delete(writing.number, false);
         } finally {
             syncLock.unlock();
         }
@@ -350,19 +369,30 @@ public final class Segments implements Closeable {
     }
 
     /// Keeps a segment's file readable until [#unpin], even if it is deleted meanwhile.
+    ///
+    /// @throws NoSuchFileException also if the disk cannot open it
     void pin(int number) throws IOException {
         filesLock.lock();
         try {
             Reading reading = files.get(number);
             if (reading == null) {
                 Path file = file(number);
-                reading = new Reading(file, FileChannel.open(file, StandardOpenOption.READ));
+                reading = new Reading(file, openToRead(file));
                 files.put(number, reading);
             }
             reading.users++;
             evict();
         } finally {
             filesLock.unlock();
+        }
+    }
+
+    private FileChannel openToRead(Path file) throws IOException {
+        try {
+            return FileChannel.open(file, StandardOpenOption.READ);
+        } catch (IOException e) {
+            FileChannel.open(folder.getParent()).close(); // throws if the process is out of descriptors
+            throw new NoSuchFileException(file.toString(), null, e.toString());
         }
     }
 
@@ -383,8 +413,10 @@ public final class Segments implements Closeable {
     private void evict() {
         Iterator<Map.Entry<Integer, Reading>> eldest = files.entrySet().iterator();
         while (files.size() > OPEN_FILES_MAX && eldest.hasNext()) {
-            Reading reading = eldest.next().getValue();
-            if (reading.users == 0) {
+            Map.Entry<Integer, Reading> each = eldest.next();
+            Reading reading = each.getValue();
+            boolean lastCopy = damaged.contains(each.getKey()) && Files.notExists(reading.file);
+            if (reading.users == 0 && !lastCopy) {
                 eldest.remove();
                 closeQuietly(reading);
             }
@@ -516,9 +548,13 @@ public final class Segments implements Closeable {
 
     /// Deletes a segment's file; who has it pinned reads on.
     public void delete(int number) throws IOException {
+        delete(number, true);
+    }
+
+    private void delete(int number, boolean deferrable) throws IOException {
         filesLock.lock();
         try {
-            if (deferrals > 0) {
+            if (deferrable && deferrals > 0) {
                 deferred.add(number);
                 return;
             }

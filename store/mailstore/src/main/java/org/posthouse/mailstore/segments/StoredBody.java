@@ -5,18 +5,24 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.Lock;
 import java.util.function.LongFunction;
+import org.posthouse.mailstore.Bodies;
+import org.posthouse.mailstore.KeptBody;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.StoreException.Kind;
+import org.posthouse.mailstore.StoreSource;
+import org.posthouse.mailstore.index.Hashes;
 import org.posthouse.mailstore.index.Index;
 import org.posthouse.mailstore.index.Keys;
 import org.posthouse.mailstore.index.Rows;
@@ -24,8 +30,11 @@ import org.posthouse.mailstore.index.Rows;
 /// An open body: its pieces, each in one segment record, and the piece read last. Every piece is checked when it
 /// is read; that of a body of one piece when the body is opened. Segments stay readable until it is closed.
 /// Used by one thread at a time.
+///
+/// A read that meets damage waits for the repair, and takes the piece from the repaired body.
 public final class StoredBody implements MailStore.Body {
     private static final int ATTEMPTS = 3;
+    private static final Duration REPAIR_WAIT_MAX = Duration.ofSeconds(10);
 
     private final StorageGroup group;
     private final Segments segments;
@@ -37,9 +46,26 @@ public final class StoredBody implements MailStore.Body {
     private boolean compressed; // whether those still are
     private byte[] head = {};
     private FutureTask<byte[]> decompressing; // its only piece, by a helper; or null
+    private Duration patience = Duration.ZERO;
+    private StoredBody repaired; // null unless damage was met
     private boolean closed;
 
     private record Piece(long offset, Rows.Place place) {}
+
+    private static final class UnreadableException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        UnreadableException(String what) {
+            super(what);
+        }
+    }
+
+    /// What is read when a body is opened.
+    private enum Check {
+        NOTHING,
+        ONLY_PIECE,
+        ALL_PIECES
+    }
 
     private StoredBody(StorageGroup group, Segments segments, long bodyId, List<Piece> pieces, long length) {
         this.group = group;
@@ -50,20 +76,30 @@ public final class StoredBody implements MailStore.Body {
     }
 
     public static StoredBody open(StorageGroup group, long bodyId) {
-        return open(group, bodyId, null, true);
+        return open(group, bodyId, null, Check.ONLY_PIECE, REPAIR_WAIT_MAX);
+    }
+
+    /// For another replica, whose own repair may be what this one would wait for.
+    public static StoredBody openWithoutWaiting(StorageGroup group, long bodyId) {
+        return open(group, bodyId, null, Check.ONLY_PIECE, Duration.ZERO);
     }
 
     /// Opens any of these, whose places it looks up now.
     public static LongFunction<MailStore.Body> opener(StorageGroup group, long[] bodyIds) {
-        return opener(group, bodyIds, true)::apply;
+        return opener(group, bodyIds, Check.ONLY_PIECE, REPAIR_WAIT_MAX)::apply;
     }
 
     /// The same for bodies that are only read by [#record].
     public static LongFunction<StoredBody> recordOpener(StorageGroup group, long[] bodyIds) {
-        return opener(group, bodyIds, false);
+        return opener(group, bodyIds, Check.NOTHING, REPAIR_WAIT_MAX);
     }
 
-    private static LongFunction<StoredBody> opener(StorageGroup group, long[] bodyIds, boolean load) {
+    /// The same for a reader that cannot take back half a body: all pieces are checked when it is opened.
+    public static LongFunction<StoredBody> checkingOpener(StorageGroup group, long[] bodyIds, Duration patience) {
+        return opener(group, bodyIds, Check.ALL_PIECES, patience);
+    }
+
+    private static LongFunction<StoredBody> opener(StorageGroup group, long[] bodyIds, Check check, Duration patience) {
         byte[][] rows = new byte[bodyIds.length][];
         byte[][] firsts = new byte[bodyIds.length][];
         for (int i = 0; i < bodyIds.length; i++) {
@@ -84,27 +120,47 @@ public final class StoredBody implements MailStore.Body {
                 whole.put(bodyIds[i], piece);
             }
         }
-        return bodyId -> open(group, bodyId, whole.get(bodyId), load);
+        return bodyId -> open(group, bodyId, whole.get(bodyId), check, patience);
     }
 
     /// @param known where all of it was a moment ago; null to look it up
-    private static StoredBody open(StorageGroup group, long bodyId, Piece known, boolean load) {
+    private static StoredBody open(StorageGroup group, long bodyId, Piece known, Check check, Duration patience) {
         for (int attempt = 1; ; attempt++) {
             try {
-                return tryOpen(group, bodyId, attempt == 1 ? known : null, load);
+                StoredBody body = tryOpen(group, bodyId, attempt == 1 ? known : null, check);
+                body.patience = patience;
+                return body;
             } catch (NoSuchFileException e) {
                 // Compaction moved the bytes between the look into the index and the opening of the file.
                 if (attempt == ATTEMPTS) {
-                    group.settings().corrupt().accept(bodyId, "its segment is missing: " + e.getFile());
-                    throw new StoreException(Kind.CORRUPT, "the message is damaged on this replica", e);
+                    return afterRepair(group, bodyId, "its segment is missing: " + e.getFile(), check, patience);
                 }
+            } catch (UnreadableException e) {
+                return afterRepair(group, bodyId, e.getMessage(), check, patience);
             } catch (IOException e) {
                 throw new StoreException(Kind.CORRUPT, "the message cannot be read on this replica", e);
             }
         }
     }
 
-    private static StoredBody tryOpen(StorageGroup group, long bodyId, Piece known, boolean load) throws IOException {
+    /// Reports damage, and opens the body once it is repaired.
+    private static StoredBody afterRepair(
+            StorageGroup group, long bodyId, String what, Check check, Duration patience) {
+        BodyRepairer repairer = group.settings().repairer();
+        if (patience.isZero()) {
+            repairer.request(bodyId, what);
+        } else {
+            Optional<KeptBody> wanted = new Bodies(StoreSource.of(group)).find(bodyId);
+            Optional<StorageGroup> healed = repairer.await(bodyId, what, patience);
+            // After a refill, the id may mean other bytes.
+            if (healed.isPresent() && wanted.equals(new Bodies(StoreSource.of(healed.get())).find(bodyId))) {
+                return open(healed.get(), bodyId, null, check, Duration.ZERO);
+            }
+        }
+        throw new StoreException(Kind.CORRUPT, "the message is damaged on this replica");
+    }
+
+    private static StoredBody tryOpen(StorageGroup group, long bodyId, Piece known, Check check) throws IOException {
         Lock using = group.use();
         try {
             List<Piece> pieces = known == null ? pieces(group, bodyId) : List.of(known);
@@ -121,11 +177,20 @@ public final class StoredBody implements MailStore.Body {
                     segments.pin(pieces.get(pinned).place.segment());
                 }
                 StoredBody body = new StoredBody(group, segments, bodyId, pieces, length);
-                if (load && pieces.size() == 1) {
-                    body.load(0, body.record(0));
+                if (check == Check.ALL_PIECES || (check == Check.ONLY_PIECE && pieces.size() == 1)) {
+                    for (int piece = pieces.size() - 1; piece >= 0; piece--) {
+                        body.load(piece, body.readRecord(piece));
+                    }
                 }
                 opened = true;
                 return body;
+            } catch (NoSuchFileException e) {
+                int missing =
+                        pieces.get(Math.min(pinned, pieces.size() - 1)).place.segment();
+                if (SegmentRewrite.row(group.index(), missing) != null) { // Compaction deletes the row first.
+                    segments.damaged().add(missing);
+                }
+                throw e;
             } finally {
                 while (!opened && pinned > 0) {
                     segments.unpin(pieces.get(--pinned).place.segment());
@@ -137,7 +202,7 @@ public final class StoredBody implements MailStore.Body {
     }
 
     /// Most bodies have one piece, which two look-ups find; a walk over rows costs as much as ten.
-    private static List<Piece> pieces(StorageGroup group, long bodyId) {
+    private static List<Piece> pieces(StorageGroup group, long bodyId) throws UnreadableException {
         Index index = group.index();
         byte[][] found = index.get(new byte[][] {Keys.body(bodyId), Keys.place(bodyId, 0)});
         Piece whole = whole(found[0], found[1]);
@@ -154,8 +219,7 @@ public final class StoredBody implements MailStore.Body {
         boolean incomplete = found[0] != null
                 && (pieces.isEmpty() || placed != Rows.BodyRow.decode(found[0]).length());
         if (incomplete && index.get(Keys.body(bodyId)) != null) { // Otherwise it expired just now.
-            group.settings().corrupt().accept(bodyId, "its bytes are missing");
-            throw new StoreException(Kind.CORRUPT, "the message is damaged on this replica");
+            throw new UnreadableException("its bytes are missing");
         }
         return pieces;
     }
@@ -177,7 +241,8 @@ public final class StoredBody implements MailStore.Body {
 
     private void load(int piece, byte[] record) {
         bytes = record;
-        compressed = pieces.get(piece).place.compressed();
+        compressed = record.length
+                < SegmentRecord.HEADER_BYTES + pieces.get(piece).place.length();
         current = piece;
     }
 
@@ -193,18 +258,34 @@ public final class StoredBody implements MailStore.Body {
         return pieces.size();
     }
 
-    /// A piece as it is stored: a [SegmentRecord] and its bytes.
+    /// A piece as a [SegmentRecord] and its bytes: as it is stored, unless it had to be repaired.
     public byte[] record(int piece) throws IOException {
         Piece wanted = pieces.get(piece);
         return intact(wanted, segments.readPinned(wanted.place, bodyId, wanted.offset));
     }
 
-    /// The bytes of all its [#record]s.
+    private byte[] readRecord(int piece) throws IOException {
+        Piece wanted = pieces.get(piece);
+        if (piece == current && bytes.length == wanted.place.space()) {
+            return bytes;
+        }
+        byte[] record = segments.readPinned(wanted.place, bodyId, wanted.offset);
+        if (record == null) {
+            throw new UnreadableException(unreadable(wanted));
+        }
+        return record;
+    }
+
+    private static String unreadable(Piece piece) {
+        return "it cannot be read from segment " + piece.place.segment() + " at " + piece.place.position();
+    }
+
+    /// The length of [#records].
     public long recordBytes() {
         return pieces.stream().mapToLong(piece -> piece.place.space()).sum();
     }
 
-    /// All its [#record]s, each read when it is reached.
+    /// All its records as they are stored, for a body from [#checkingOpener].
     public InputStream records() {
         return new InputStream() {
             private InputStream rest = InputStream.nullInputStream();
@@ -212,7 +293,7 @@ public final class StoredBody implements MailStore.Body {
 
             private InputStream rest() throws IOException {
                 if (rest.available() == 0 && next < pieces.size()) {
-                    rest = new ByteArrayInputStream(record(next++));
+                    rest = new ByteArrayInputStream(readRecord(next++));
                 }
                 return rest;
             }
@@ -229,13 +310,22 @@ public final class StoredBody implements MailStore.Body {
         };
     }
 
+    /// Returns what was read, or for null an uncompressed record of the same bytes. The repaired body may be cut
+    /// into other pieces.
     private byte[] intact(Piece wanted, byte[] read) {
-        if (read == null) {
-            String where = "segment " + wanted.place.segment() + " at " + wanted.place.position();
-            group.settings().corrupt().accept(bodyId, "it cannot be read from " + where);
-            throw new StoreException(Kind.CORRUPT, "the message is damaged on this replica");
+        if (read != null) {
+            return read;
         }
-        return read;
+        if (repaired == null) {
+            repaired = afterRepair(group, bodyId, unreadable(wanted), Check.NOTHING, patience);
+        }
+        int size = wanted.place.length();
+        byte[] record = new byte[SegmentRecord.HEADER_BYTES + size];
+        int _ = repaired.read(wanted.offset, record, SegmentRecord.HEADER_BYTES, size);
+        int sum = Hashes.crc32c(record, SegmentRecord.HEADER_BYTES, size);
+        return ByteBuffer.wrap(record)
+                .put(new SegmentRecord(bodyId, wanted.offset, size, size, sum, false).encode())
+                .array();
     }
 
     @Override
@@ -382,6 +472,9 @@ public final class StoredBody implements MailStore.Body {
                 decompressing.cancel(false);
             }
             pieces.forEach(piece -> segments.unpin(piece.place.segment()));
+            if (repaired != null) {
+                repaired.close();
+            }
         }
     }
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.posthouse.mailstore.Workload;
 import org.posthouse.mailstore.index.Index;
 import org.posthouse.mailstore.index.KeyJournal;
 import org.posthouse.mailstore.index.Keys;
+import org.posthouse.mailstore.segments.BodyRepair;
 
 /// A copy reads only the rows that have changed, and compares all where that would not do.
 @Timeout(300)
@@ -219,11 +221,13 @@ final class ChangedRowsTest extends CopyFixture {
         flipBit(leader, 7);
         flipBit(leader, 8);
         try (MailStore.Body body = leader.body(7)) {
-            behind.repairBody(
-                    7,
-                    Files.write(
-                            folder.resolve("body"),
-                            body.stream(0, body.length()).readAllBytes()));
+            BodyRepair.repair(
+                    behind,
+                    Map.of(
+                            7L,
+                            Files.write(
+                                    folder.resolve("body"),
+                                    body.stream(0, body.length()).readAllBytes())));
         }
         deliver(5);
 

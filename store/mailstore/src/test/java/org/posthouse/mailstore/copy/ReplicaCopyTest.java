@@ -21,6 +21,7 @@ import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreFixture;
 import org.posthouse.mailstore.Workload;
 import org.posthouse.mailstore.index.Keys;
+import org.posthouse.mailstore.segments.BodyRepair;
 import org.posthouse.replication.Position;
 import org.posthouse.testkit.Wait;
 
@@ -120,6 +121,21 @@ final class ReplicaCopyTest extends CopyFixture {
     }
 
     @Test
+    void segmentsThatBothSidesHaveLostDoNotBlockACopy() throws IOException {
+        deliver(10);
+        StorageGroup behind = follower("behind");
+        deliver(10);
+        StorageGroup heir = follower("heir");
+        Files.delete(behind.segments().file(1));
+        Files.write(leader.segments().file(1), new byte[0]);
+
+        copy(behind, leader, heir);
+
+        assertThat(rows(behind)).isEqualTo(rows(leader));
+        behind.body(20).close();
+    }
+
+    @Test
     void aBodyThatNobodyCanSendIsRepairedLater() throws IOException {
         deliver(200);
         StorageGroup empty = opened("empty");
@@ -131,11 +147,13 @@ final class ReplicaCopyTest extends CopyFixture {
         assertThat(reported).containsExactlyInAnyOrder("leader 7", "empty 7");
         StorageGroup returned = follower("heir");
         try (MailStore.Body body = returned.body(7)) {
-            empty.repairBody(
-                    7,
-                    Files.write(
-                            folder.resolve("body"),
-                            body.stream(0, body.length()).readAllBytes()));
+            BodyRepair.repair(
+                    empty,
+                    Map.of(
+                            7L,
+                            Files.write(
+                                    folder.resolve("body"),
+                                    body.stream(0, body.length()).readAllBytes())));
         }
         assertThat(ReplicaTest.everything(empty)).isEqualTo(ReplicaTest.everything(returned));
     }
