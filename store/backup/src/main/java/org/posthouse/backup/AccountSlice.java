@@ -67,20 +67,23 @@ record AccountSlice(String user, Point.Account whole, long from, long to) {
                 bytes -= bytes(whole, folder, page);
             }
         }
-        return pages.equals(folder.pages())
-                ? folder
-                : new Folder(
-                        folder.id(),
-                        folder.name(),
-                        folder.specialUse(),
-                        folder.uidValidity(),
-                        folder.uidNext(),
-                        folder.highestModSeq(),
-                        messages,
-                        bytes,
-                        folder.acl(),
-                        user.equals(Mailbox.PUBLIC) ? cutReadMarks(folder.metadata(), uids.build()) : folder.metadata(),
-                        pages);
+        return pages.equals(folder.pages()) ? folder : part(user, folder, pages, uids.build(), messages, bytes);
+    }
+
+    /// A folder with only some of its messages.
+    static Folder part(String user, Folder folder, List<Page> pages, UidSet uids, long messages, long bytes) {
+        return new Folder(
+                folder.id(),
+                folder.name(),
+                folder.specialUse(),
+                folder.uidValidity(),
+                folder.uidNext(),
+                folder.highestModSeq(),
+                messages,
+                bytes,
+                folder.acl(),
+                user.equals(Mailbox.PUBLIC) ? cutReadMarks(folder.metadata(), uids) : folder.metadata(),
+                pages);
     }
 
     private static List<Metadata> cutReadMarks(List<Metadata> metadata, UidSet uids) {

@@ -40,6 +40,7 @@ public final class BackupFeature implements Feature {
         return List.of(
                 new BackupService(jobs, runner, node.background()).offer(),
                 new SnapshotService(host).offer(),
+                new SavedBodies(host).offer(),
                 Partners.offer(host),
                 RemoteFill.offer(host),
                 BackupDisk.FOLDER.answeredBy((_, _) -> BackupDisk.folder()));
@@ -56,6 +57,7 @@ public final class BackupFeature implements Feature {
     @Override
     public void start() throws IOException {
         jobs.start();
+        node.repairBodiesFrom(new SavedBodies(host));
     }
 
     private UserMail mail(String group, String storedAs) {

@@ -16,7 +16,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.IORunnable;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.mailstore.StoreSnapshot;
+import org.posthouse.mailstore.segments.BodyUse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +29,7 @@ import org.slf4j.LoggerFactory;
 final class BackupRun implements RunLedger, Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(BackupRun.class);
     private static final Duration CLOCK_SKEW_MAX = Duration.ofMinutes(10);
+    private static final int NAMED_MESSAGES_MAX = 200;
 
     private final BackupBase base;
     private final ResultDraft report;
@@ -50,6 +53,8 @@ final class BackupRun implements RunLedger, Closeable {
     private final JobWorkers parts;
     private int checkpoints;
     private long storedBytes;
+    private DirectoryImage directory; // set before any part starts
+    private long leftOut;
 
     /// Notes in the catalog that the run has begun, so that it is resumed or cleaned up if it never ends.
     ///
@@ -111,6 +116,7 @@ final class BackupRun implements RunLedger, Closeable {
     Point write(Point.Configuration cluster, HeldSnapshots snapshots, Map<String, BackupAccess> writers)
             throws IOException {
         ClusterImage image = cluster.image();
+        directory = image.directory();
         Map<String, List<String>> partners = snapshots.heldBy(writers.keySet());
         Set<String> here = new TreeSet<>(image.virtualServers().keySet());
         partners.values().forEach(groups -> groups.forEach(here::remove));
@@ -131,6 +137,9 @@ final class BackupRun implements RunLedger, Closeable {
         }
         if (!partners.isEmpty()) {
             requireAdded();
+        }
+        if (leftOut > NAMED_MESSAGES_MAX) {
+            report.notes.add("Warning: " + leftOut + " damaged messages are left out in all; see the node's log.");
         }
         Point point = new Point(
                 new BackupResult.Summary(
@@ -254,6 +263,17 @@ final class BackupRun implements RunLedger, Closeable {
             name = BackupCheckpoint.name(id, ++checkpoints);
         }
         repository.write(name, checkpoint);
+    }
+
+    @Override
+    public synchronized void leftOut(List<BodyUse> messages) {
+        for (BodyUse message : messages) {
+            String note = "Warning: a damaged message is not in this restore point: " + message.text(directory) + ".";
+            LOG.warn("{}", note);
+            if (++leftOut <= NAMED_MESSAGES_MAX) {
+                report.notes.add(note);
+            }
+        }
     }
 
     @Override

@@ -188,7 +188,10 @@ final class Drill {
                 }
                 Map<Long, StoreSnapshot.Message> back = restored.messages(copy.id(), page.firstUid()).stream()
                         .collect(Collectors.toMap(StoreSnapshot.Message::uid, message -> message));
+                Point.Listing listing = slice.whole().listings().get(Point.Account.key(folder, page));
+                boolean incomplete = listing != null && listing.incomplete(); // The backup has named the rest.
                 UidSet wrong = UidSet.of(source.get().store.messages(original.id(), page.firstUid()).stream()
+                        .filter(message -> !incomplete || back.containsKey(message.uid()))
                         .filter(message ->
                                 message.uid() < folder.uidNext() && !same(message, back.get(message.uid()), folder))
                         .map(StoreSnapshot.Message::uid)

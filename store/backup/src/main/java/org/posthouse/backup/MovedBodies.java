@@ -33,7 +33,7 @@ final class MovedBodies {
 
     /// An interrupted run may have left a page out, or saved a part of it.
     private static boolean isComplete(Point.Listing listing) {
-        return listing != null && !listing.equals(listing.stale());
+        return listing != null && !listing.incomplete();
     }
 
     /// @return by id of the body; may be changed

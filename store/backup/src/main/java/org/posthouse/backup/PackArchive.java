@@ -15,11 +15,14 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.io.IOUtils;
 import org.posthouse.mailstore.Limits;
 import org.posthouse.mailstore.segments.BodyFrame;
+
 /// The tar archive of a pack while it is written.
 
 sealed interface PackArchive extends Closeable {
     /// Adds a file of the entry's size.
-    Point.Ref add(String pack, TarArchiveEntry entry, InputStream bytes) throws IOException;
+    ///
+    /// @param records whether the bytes are segment records, which only [Framed] takes
+    Point.Ref add(String pack, TarArchiveEntry entry, InputStream bytes, boolean records) throws IOException;
 
     /// Uncompressed, so far.
     long length();
@@ -34,7 +37,8 @@ sealed interface PackArchive extends Closeable {
         }
 
         @Override
-        public Point.Ref add(String pack, TarArchiveEntry entry, InputStream bytes) throws IOException {
+        public Point.Ref add(String pack, TarArchiveEntry entry, InputStream bytes, boolean records)
+                throws IOException {
             tar.putArchiveEntry(entry);
             long offset = tar.getBytesWritten();
             CRC32C sum = new CRC32C();
@@ -69,23 +73,27 @@ sealed interface PackArchive extends Closeable {
         }
 
         @Override
-        public Point.Ref add(String pack, TarArchiveEntry entry, InputStream bytes) throws IOException {
+        public Point.Ref add(String pack, TarArchiveEntry entry, InputStream bytes, boolean records)
+                throws IOException {
             byte[] header = new byte[BLOCK_BYTES];
             entry.writeEntryHeader(header); // A server's name has 63 characters at most, so the file's fits.
             writeAligned(header);
             long offset = length;
             List<Long> frames = new ArrayList<>(List.of(written));
-            DataInputStream records = new DataInputStream(bytes);
+            DataInputStream in = new DataInputStream(bytes);
             CRC32C sum = new CRC32C();
             do {
-                BodyFrame frame = BodyFrame.readRecord(records);
+                BodyFrame frame = records
+                        ? BodyFrame.readRecord(in)
+                        : BodyFrame.compress(IOUtils.toByteArray(
+                                in, (int) Math.min(scratch.length, offset + entry.getSize() - length)));
                 if (!frame.addTo(sum, scratch)) {
                     throw new IOException(entry.getName() + " is damaged in the store");
                 }
                 write(frame);
                 frames.add(written);
             } while (length - offset < entry.getSize());
-            IOUtils.consume(records); // An empty piece may follow.
+            IOUtils.consume(in); // An empty piece may follow.
             return new Point.Ref(
                     pack, entry.getName(), offset, length - offset, (int) sum.getValue(), List.copyOf(frames));
         }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+
 /// Keeps recent packs decrypted on disk, because a folder's mail is spread over the packs of many runs, which its
 /// neighbours need too. Thread-safe; different packs are fetched at the same time.
 
@@ -29,10 +30,15 @@ final class PackCache {
     private final long bytesMax;
     private final Set<String> runs = new HashSet<>();
     private final Set<String> fetching = new HashSet<>();
-    private final LinkedHashMap<String, Path> files = new LinkedHashMap<>(16, 0.75f, true);
+    private final LinkedHashMap<String, Cached> files = new LinkedHashMap<>(16, 0.75f, true);
     private final Lock lock = new ReentrantLock();
     private final Condition fetched = lock.newCondition();
     private long bytes;
+
+    private record Cached(WorkFile file, long bytes) {}
+
+    /// A pack that is being read. The channel stays valid when the pack is evicted.
+    record Open(String name, WorkFile file, FileChannel channel) {}
 
     PackCache(Repository repository, long bytesBase) {
         this.repository = repository;
@@ -40,21 +46,41 @@ final class PackCache {
         this.bytesMax = repository.work().toFile().getUsableSpace() / 10;
     }
 
-    /// As much of a pack as can be read. The channel stays valid when the pack is evicted.
-    FileChannel open(String name) throws IOException {
+    /// As much of a pack as can be read.
+    Open open(String name) throws IOException {
         lock.lock();
         try {
             while (fetching.contains(name)) {
                 fetched.awaitUninterruptibly(); // The storage's timeouts bound this.
             }
+            Cached known = files.get(name);
+            if (known != null && Files.notExists(known.file.path)) {
+                var _ = WorkFile.reportDamage(known.file.path);
+                drop(name);
+            }
             if (!files.containsKey(name)) {
                 runs.add(name.substring(0, name.lastIndexOf('/')));
                 evict();
-                Path file = fetchUnlocked(name);
-                files.put(name, file);
-                bytes += Math.max(ENTRY_BYTES_MIN, Files.size(file));
+                WorkFile fresh = fetchUnlocked(name);
+                files.put(name, new Cached(fresh, Math.max(ENTRY_BYTES_MIN, Files.size(fresh.path))));
+                bytes += files.get(name).bytes;
             }
-            return FileChannel.open(files.get(name));
+            WorkFile file = files.get(name).file;
+            return new Open(name, file, FileChannel.open(file.path));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Has a pack fetched again when it is next opened.
+    void drop(String name) throws IOException {
+        lock.lock();
+        try {
+            Cached dropped = files.remove(name);
+            if (dropped != null) {
+                bytes -= dropped.bytes;
+                Files.deleteIfExists(dropped.file.path);
+            }
         } finally {
             lock.unlock();
         }
@@ -62,13 +88,11 @@ final class PackCache {
 
     private void evict() throws IOException {
         while (bytes > Math.min(bytesMax, bytesBase + runs.size() * BYTES_PER_RUN)) {
-            Path oldest = files.pollFirstEntry().getValue();
-            bytes -= Math.max(ENTRY_BYTES_MIN, Files.size(oldest));
-            Files.delete(oldest);
+            drop(files.firstEntry().getKey());
         }
     }
 
-    private Path fetchUnlocked(String name) throws IOException {
+    private WorkFile fetchUnlocked(String name) throws IOException {
         fetching.add(name);
         lock.unlock();
         try {
@@ -76,7 +100,7 @@ final class PackCache {
             if (!repository.fetch(name, file)) {
                 damaged.add(name);
             }
-            return file;
+            return WorkFile.written(file);
         } finally {
             lock.lock();
             fetching.remove(name);

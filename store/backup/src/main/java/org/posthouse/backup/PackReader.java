@@ -6,7 +6,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.util.Optional;
 import java.util.Set;
 import java.util.zip.CRC32C;
@@ -27,10 +26,8 @@ final class PackReader implements Closeable {
     private final boolean tentative;
     private byte[] scratch; // null until it is needed
 
-    /// The pack read last stays open for its next file; both are null while none is.
-    private String current;
-
-    private FileChannel channel;
+    /// The pack read last stays open for its next file; null while none is.
+    private PackCache.Open current;
 
     PackReader(Repository repository) {
         this(repository, CACHE_BYTES);
@@ -67,6 +64,14 @@ final class PackReader implements Closeable {
 
     /// @throws DamagedException if the file is not as it was written
     InputStream open(Point.Ref ref) throws IOException {
+        try {
+            return check(ref);
+        } catch (WorkFile.ChangedException _) {
+            return check(ref); // fetches the pack again
+        }
+    }
+
+    private InputStream check(Point.Ref ref) throws IOException {
         CRC32C sum = new CRC32C();
         long size = 0;
         var small = new ByteArrayOutputStream(ref.size() <= IN_MEMORY_BYTES_MAX ? (int) ref.size() : 0);
@@ -128,9 +133,10 @@ final class PackReader implements Closeable {
 
     @Override
     public void close() {
-        IOUtils.closeQuietly(channel);
-        channel = null;
-        current = null;
+        if (current != null) {
+            IOUtils.closeQuietly(current.channel());
+            current = null;
+        }
     }
 
     private static long pieces(Point.Ref ref) {
@@ -153,14 +159,13 @@ final class PackReader implements Closeable {
     }
 
     private byte[] bytes(Point.Ref ref, long from, long count) throws IOException {
-        if (!ref.pack().equals(current)) {
+        if (current == null || !ref.pack().equals(current.name())) {
             close();
-            channel = cache.open(ref.pack());
-            current = ref.pack();
+            current = cache.open(ref.pack());
         }
         ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(count));
         while (bytes.hasRemaining()) {
-            if (channel.read(bytes, from + bytes.position()) < 0) {
+            if (current.channel().read(bytes, from + bytes.position()) < 0) {
                 throw damage(ref);
             }
         }
@@ -174,13 +179,31 @@ final class PackReader implements Closeable {
     }
 
     private IOException damage(Point.Ref ref) {
+        try {
+            if (!cache.damaged.contains(ref.pack())) {
+                verifyCached();
+            }
+        } catch (IOException e) {
+            return e;
+        }
         cache.damaged.add(ref.pack());
         return tentative ? new UnreadableHereException(ref.pack()) : new DamagedException(ref.pack());
+    }
+
+    private void verifyCached() throws IOException {
+        try {
+            current.file().verify(current.channel());
+        } catch (WorkFile.ChangedException e) {
+            cache.drop(current.name());
+            close();
+            throw e;
+        }
     }
 
     /// Reads a checked file again, piece by piece.
     private final class LargeFile extends InputStream {
         private final Point.Ref ref;
+        private final CRC32C sum = new CRC32C();
         private InputStream rest = InputStream.nullInputStream();
         private int next;
 
@@ -190,7 +213,12 @@ final class PackReader implements Closeable {
 
         private InputStream rest() throws IOException {
             while (rest.available() == 0 && next < pieces(ref)) {
-                rest = new ByteArrayInputStream(piece(ref, next++));
+                byte[] piece = piece(ref, next++);
+                sum.update(piece);
+                if (next == pieces(ref)) {
+                    verify(ref, ref.size(), sum);
+                }
+                rest = new ByteArrayInputStream(piece);
             }
             return rest;
         }

@@ -1,14 +1,11 @@
 package org.posthouse.backup;
 
-import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -37,7 +34,7 @@ final class PackWriter implements Closeable {
     private final IOFunction<String, String> names;
     private long added;
     private String name;
-    private Path file;
+    private WorkFile file;
     private PackArchive tar;
     private long content;
 
@@ -55,17 +52,21 @@ final class PackWriter implements Closeable {
         return add(entryName, json.length, new ByteArrayInputStream(json));
     }
 
+    Point.Ref add(String entryName, long size, InputStream bytes) throws IOException {
+        return add(entryName, size, bytes, false);
+    }
+
     /// Whether it takes files as segment records ([PackArchive.Framed]).
     boolean framed() {
         return PackName.isZstd(prefix);
     }
 
-    Point.Ref add(String entryName, long size, InputStream bytes) throws IOException {
+    /// @param records as [PackArchive#add]
+    Point.Ref add(String entryName, long size, InputStream bytes, boolean records) throws IOException {
         if (tar == null) {
             name = names.apply(prefix);
-            file = repository.temporary();
-            var out = new BufferedOutputStream(
-                    Files.newOutputStream(file, StandardOpenOption.WRITE), Repository.BUFFER_BYTES);
+            file = new WorkFile(repository.temporary());
+            OutputStream out = file.write();
             tar = framed() ? new PackArchive.Framed(out) : new PackArchive.Plain(out);
             content = 0;
         }
@@ -73,7 +74,7 @@ final class PackWriter implements Closeable {
         entry.setSize(size);
         entry.setMode(0600);
         entry.setModTime(time);
-        Point.Ref ref = tar.add(name, entry, bytes);
+        Point.Ref ref = tar.add(name, entry, bytes, records);
         content += size;
         added += size;
         if (tar.length() >= PACK_BYTES) {
@@ -105,7 +106,7 @@ final class PackWriter implements Closeable {
         underWay.add(store(name, file, content));
     }
 
-    private CompletableFuture<Void> store(String pack, Path plain, long bytes) {
+    private CompletableFuture<Void> store(String pack, WorkFile plain, long bytes) {
         return CompletableFuture.runAsync(
                 () -> {
                     try {

@@ -86,6 +86,11 @@ public record Point(BackupResult.Summary summary, Ref cluster, Map<String, Serve
             return bodies.values().stream().reduce(0L, Long::sum);
         }
 
+        /// Whether messages of its page are missing: in a restore point, those that were damaged in the store.
+        boolean incomplete() {
+            return equals(stale());
+        }
+
         /// Matches no page, so a later run reuses only its bodies.
         Listing stale() {
             return new Listing(new StoreSnapshot.Page(page.firstUid(), page.messages(), -1), items, bodies);

@@ -25,9 +25,9 @@ final class PointManifest {
 
     private PointManifest() {}
 
-    static void write(Path file, Point point, PackSet names, PackTable packs) throws IOException {
+    static void write(WorkFile file, Point point, PackSet names, PackTable packs) throws IOException {
         var entries = JsonMappers.COMPONENTS.writer().without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE);
-        try (JsonGenerator out = JSON.createGenerator(file.toFile(), JsonEncoding.UTF8)) {
+        try (JsonGenerator out = JSON.createGenerator(file.write(), JsonEncoding.UTF8)) {
             out.writeStartObject();
             out.writeObjectField("summary", point.summary());
             out.writeObjectField("cluster", point.cluster());

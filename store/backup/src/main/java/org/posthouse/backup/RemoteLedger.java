@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.mailstore.StoreSnapshot;
+import org.posthouse.mailstore.segments.BodyUse;
 
 /// Lets the node that holds a snapshot write it to the backup, at both ends of the snapshot's stream. That node asks,
 /// and the run's node answers each time, so a part stops with its run. No mail crosses the stream.
@@ -30,6 +31,7 @@ final class RemoteLedger implements RunLedger {
         STORED,
         CHECKPOINT,
         DAMAGED,
+        LEFT_OUT,
         DONE
     }
 
@@ -43,14 +45,16 @@ final class RemoteLedger implements RunLedger {
     private final DataInputStream in;
     private final DataOutputStream out;
     private final PackSet reusable;
+    private final boolean skipping;
     private final Map<String, Long> used = new TreeMap<>();
     private long messages;
     private long bytes;
 
-    private RemoteLedger(DataInputStream in, DataOutputStream out, PackSet reusable) {
+    private RemoteLedger(DataInputStream in, DataOutputStream out, PackSet reusable, boolean skipping) {
         this.in = in;
         this.out = out;
         this.reusable = reusable;
+        this.skipping = skipping;
     }
 
     /// On the run's node: gives the order, and answers until all packs of the server are stored.
@@ -80,6 +84,7 @@ final class RemoteLedger implements RunLedger {
                                     receivePacks(in), BackupJson.receiveAll(in, BackupCheckpoint.Account[].class)),
                             BackupJson.receiveAll(in, String[].class));
                 case DAMAGED -> run.damaged(BackupJson.receiveAll(in, String[].class));
+                case LEFT_OUT -> run.leftOut(BackupJson.receiveAll(in, BodyUse[].class));
                 case DONE -> {
                     return receiveServer(order, in);
                 }
@@ -107,11 +112,13 @@ final class RemoteLedger implements RunLedger {
     }
 
     /// On the snapshot's node: carries out one order.
-    static void write(BackupNode host, StoreSnapshot store, DataInputStream in, DataOutputStream out)
+    ///
+    /// @param skipping see [SnapshotService#SKIPPING]
+    static void write(BackupNode host, StoreSnapshot store, boolean skipping, DataInputStream in, DataOutputStream out)
             throws IOException {
         Order order = BackupJson.receive(in, Order.class);
         Residents residents = new Residents(BackupJson.receiveAll(in, String[].class));
-        RemoteLedger ledger = new RemoteLedger(in, out, PackSet.ofBits(order.reusable));
+        RemoteLedger ledger = new RemoteLedger(in, out, PackSet.ofBits(order.reusable), skipping);
         Point.Server server;
         try (WorkFolder work = new WorkFolder(host);
                 RunPart part = new RunPart(work.open(order.access), order.run, order.format, true, ledger)) {
@@ -207,6 +214,14 @@ final class RemoteLedger implements RunLedger {
     @Override
     public void checkpoint(BackupCheckpoint checkpoint, Collection<String> partial) throws IOException {
         tell(Ask.CHECKPOINT, listed(checkpoint.packs()), checkpoint.accounts(), partial);
+    }
+
+    @Override
+    public void leftOut(List<BodyUse> damaged) throws IOException {
+        if (!skipping) {
+            throw new IOException("a message is damaged, and the node that runs the backup needs an upgrade to go on");
+        }
+        tell(Ask.LEFT_OUT, damaged);
     }
 
     @Override

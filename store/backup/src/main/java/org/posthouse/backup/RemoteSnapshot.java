@@ -39,8 +39,9 @@ final class RemoteSnapshot implements StoreSnapshot {
 
     RemoteSnapshot(LocalNode local, String node, String group, long least) throws IOException {
         this.node = node;
-        stream =
-                local.openBulk(node, new Opening(SnapshotService.APPLIED.name(), SnapshotService.fields(group, least)));
+        SortedMap<String, String> fields = SnapshotService.fields(group, least);
+        fields.put(SnapshotService.SKIPPING, "yes");
+        stream = local.openBulk(node, new Opening(SnapshotService.APPLIED.name(), fields));
         in = new DataInputStream(stream.input());
         out = new DataOutputStream(new BufferedOutputStream(stream.output()));
         try {
@@ -106,9 +107,13 @@ final class RemoteSnapshot implements StoreSnapshot {
             BackupJson.send(out, form);
             BackupJson.send(out, ids.subList(next, Math.min(ids.size(), next + BATCH_BODIES)));
             Map<Long, byte[]> small = new LinkedHashMap<>();
-            for (long length = in.readLong(); length >= 0; length = in.readLong()) {
+            for (long length = in.readLong(); length != -1; length = in.readLong()) {
                 long id = ids.get(next++);
-                if (length < BATCH_BYTES) {
+                if (length == SnapshotService.SKIPPED) {
+                    if (!reader.skip(id)) {
+                        throw new IOException("body " + id + " is damaged on " + node);
+                    }
+                } else if (length < BATCH_BYTES) {
                     small.put(id, new byte[(int) length]);
                     in.readFully(small.get(id));
                 } else {

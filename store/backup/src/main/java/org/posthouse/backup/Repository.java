@@ -1,6 +1,5 @@
 package org.posthouse.backup;
 
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -209,14 +208,16 @@ public record Repository(Storage storage, BackupKey key, Path work, StoreRuntime
     }
 
     void write(Point point, PackSet names, PackTable packs) throws IOException {
-        Path plain = temporary();
+        WorkFile plain = new WorkFile(temporary());
         PointManifest.write(plain, point, names, packs);
         store(pointName(point.id()), plain, 0);
     }
 
     void write(String name, Object value) throws IOException {
-        Path plain = temporary();
-        JsonMappers.COMPONENTS.writeValue(plain.toFile(), value);
+        WorkFile plain = new WorkFile(temporary());
+        try (OutputStream out = plain.write()) {
+            JsonMappers.COMPONENTS.writeValue(out, value);
+        }
         store(name, plain, 0);
     }
 
@@ -227,7 +228,13 @@ public record Repository(Storage storage, BackupKey key, Path work, StoreRuntime
     private <T> Optional<T> parse(String name, IOFunction<Path, Optional<T>> parser) throws IOException {
         Path plain = temporary();
         try {
-            return fetch(name, plain) ? parser.apply(plain) : Optional.empty();
+            if (!fetch(name, plain)) {
+                return Optional.empty();
+            }
+            WorkFile fetched = WorkFile.written(plain);
+            Optional<T> parsed = parser.apply(plain);
+            fetched.verify();
+            return parsed;
         } finally {
             Files.delete(plain);
         }
@@ -239,26 +246,26 @@ public record Repository(Storage storage, BackupKey key, Path work, StoreRuntime
     }
 
     /// Stores a temporary file, and deletes it.
-    Point.Pack store(String name, Path plain, long content) throws IOException {
-        Path sealed = temporary();
+    Point.Pack store(String name, WorkFile plain, long content) throws IOException {
+        WorkFile sealed = new WorkFile(temporary());
         try {
             MessageDigest digest = DigestUtils.getSha256Digest();
-            try (OutputStream file = new BufferedOutputStream(
-                            new DigestOutputStream(Files.newOutputStream(sealed, StandardOpenOption.WRITE), digest),
-                            BUFFER_BYTES);
+            try (OutputStream file = new DigestOutputStream(sealed.write(), digest);
                     OutputStream out =
                             PackName.isZstd(name) ? key.encrypting(file) : new MailGzip(key.encrypting(file));
-                    InputStream in = Files.newInputStream(plain)) {
+                    InputStream in = Files.newInputStream(plain.path)) {
                 IOUtils.copy(in, out, BUFFER_BYTES);
             }
+            plain.verify();
             String sha256 = HexFormat.of().formatHex(digest.digest());
             for (String copy : copies(name).reversed()) { // that which is read first decides
-                storage.put(copy, sealed, sha256);
+                storage.put(copy, sealed.path, sha256);
+                sealed.verify();
             }
-            return new Point.Pack(Files.size(sealed), sha256, content, 0);
+            return new Point.Pack(Files.size(sealed.path), sha256, content, 0);
         } finally {
-            Files.delete(sealed);
-            Files.delete(plain);
+            Files.deleteIfExists(sealed.path);
+            Files.deleteIfExists(plain.path);
         }
     }
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import org.posthouse.mailstore.segments.BodyUse;
 
 /// What a [RunPart] learns from its run, and reports to it. The run may be on another node ([RemoteLedger]).
 interface RunLedger {
@@ -35,6 +36,9 @@ interface RunLedger {
 
     /// @param partial packs that only the checkpoint needs
     void checkpoint(BackupCheckpoint checkpoint, Collection<String> partial) throws IOException;
+
+    /// Notes messages that the point lacks, because their bodies are damaged.
+    void leftOut(List<BodyUse> messages) throws IOException;
 
     /// Notes earlier packs that could not be read.
     void damaged(Collection<String> packs) throws IOException;

@@ -20,6 +20,7 @@ final class RunPart implements Closeable {
     /// For records that only checkpoints need.
     final PackWriter partial;
 
+    final Repository repository;
     final PackReader reader;
     final RunLedger ledger;
     private final boolean resumable;
@@ -28,6 +29,7 @@ final class RunPart implements Closeable {
 
     /// @param resumable whether the cluster's format allows checkpoints
     RunPart(Repository repository, String id, int format, boolean resumable, RunLedger ledger) {
+        this.repository = repository;
         this.ledger = ledger;
         this.resumable = resumable;
         mail = new PackWriter(repository, id, format == 1 ? PackName.GZIP_MAIL : PackName.ZSTD_MAIL, ledger::nextPack);

@@ -2,6 +2,7 @@ package org.posthouse.backup;
 
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -9,14 +10,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.IOConsumer;
+import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.KeptBody;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.Queued;
 import org.posthouse.mailstore.StoreSnapshot;
 import org.posthouse.mailstore.records.RecordLifetime;
+import org.posthouse.mailstore.segments.BodyBackup;
+import org.posthouse.mailstore.segments.BodyUse;
 
 /// One virtual server's part of a [BackupRun].
 final class ServerBackup {
@@ -80,6 +86,7 @@ final class ServerBackup {
                 new HashMap<>(before.map(Point.Account::listings).orElse(Map.of()));
         Map<String, Point.Listing> listings = new TreeMap<>();
         StoreSnapshot.Account mailbox = store.account(user);
+        Map<Long, List<StoreSnapshot.Message>> leftOut = new HashMap<>(); // by folder
         MovedBodies moved = new MovedBodies(run, user, before);
         for (StoreSnapshot.Folder folder : mailbox.folders()) {
             for (StoreSnapshot.Page page : folder.pages()) {
@@ -103,7 +110,7 @@ final class ServerBackup {
                     learn(changed.get(key));
                 }
                 if (!listings.containsKey(key)) {
-                    listings.put(key, listing(folder, page, moved, partial -> {
+                    listings.put(key, listing(user, folder, page, moved, leftOut, partial -> {
                         changed.put(key, partial);
                         savePartial(user, new Point.Account(mailbox, listings), changed);
                     }));
@@ -113,11 +120,39 @@ final class ServerBackup {
                 for (var pack : listing.bodies().entrySet()) {
                     run.ledger.use(pack.getKey(), pack.getValue());
                 }
-                run.ledger.count(page.messages(), listing.bytes());
+                run.ledger.count(listing.page().messages(), listing.bytes());
             }
         }
         earlier.clear();
-        return new Point.Account(mailbox, listings);
+        List<StoreSnapshot.Folder> folders = mailbox.folders().stream()
+                .map(folder ->
+                        leftOut.containsKey(folder.id()) ? without(user, folder, leftOut.get(folder.id())) : folder)
+                .toList();
+        return new Point.Account(
+                new StoreSnapshot.Account(mailbox.subscriptions(), mailbox.metadata(), folders), listings);
+    }
+
+    /// Restores and drills compare a folder's totals with what they have read.
+    private static StoreSnapshot.Folder without(
+            String user, StoreSnapshot.Folder folder, List<StoreSnapshot.Message> messages) {
+        UidSet uids =
+                UidSet.of(messages.stream().map(StoreSnapshot.Message::uid).toList());
+        List<StoreSnapshot.Page> pages = new ArrayList<>();
+        for (StoreSnapshot.Page page : folder.pages()) {
+            UidSet range = UidSet.range(Math.max(1, page.firstUid()), page.firstUid() + StoreSnapshot.PAGE_UIDS - 1);
+            pages.add(new StoreSnapshot.Page(
+                    page.firstUid(), page.messages() - (int) uids.and(range).count(), page.modSeq()));
+        }
+        return AccountSlice.part(
+                user,
+                folder,
+                pages,
+                UidSet.range(1, folder.uidNext()).minus(uids),
+                folder.messages() - messages.size(),
+                folder.bytes()
+                        - messages.stream()
+                                .mapToLong(each -> each.body().length())
+                                .sum());
     }
 
     /// Saves the finished listings, and for the other pages those that locate bodies already stored.
@@ -144,11 +179,14 @@ final class ServerBackup {
         }
     }
 
+    /// @param leftOut gets the messages whose bodies nobody can supply, by folder
     /// @param checkpoint is given the part of the page that is stored at each checkpoint
     private Point.Listing listing(
+            String user,
             StoreSnapshot.Folder folder,
             StoreSnapshot.Page page,
             MovedBodies moved,
+            Map<Long, List<StoreSnapshot.Message>> leftOut,
             IOConsumer<Point.Listing> checkpoint)
             throws IOException {
         List<StoreSnapshot.Message> messages = store.messages(folder.id(), page.firstUid());
@@ -168,13 +206,53 @@ final class ServerBackup {
         do {
             refs.putAll(bodies(nextBatch(missing)));
             if (run.checkpointDue()) {
-                List<StoreSnapshot.Message> stored = messages.stream()
-                        .filter(message -> refs.containsKey(message.body().bodyId()))
-                        .toList();
-                run.checkpoint(() -> checkpoint.accept(writeListing(run.partial, file, page, stored, refs)));
+                run.checkpoint(() -> checkpoint.accept(writeListing(run.partial, file, page, messages, refs)));
             }
         } while (missing.hasNext());
-        return writeListing(run.index, file, page, messages, refs);
+        Function<StoreSnapshot.Message, BodyUse> use = message ->
+                new BodyUse(BodyUse.State.PRESENT, user, folder.id(), folder.name(), message.uid(), message.date());
+        copyEarlier(
+                lacking(messages, refs).stream()
+                        .map(each -> new BodyBackup.Wanted(each.body(), List.of(use.apply(each))))
+                        .toList(),
+                refs);
+        List<StoreSnapshot.Message> lost = lacking(messages, refs);
+        if (lost.isEmpty()) {
+            return writeListing(run.index, file, page, messages, refs);
+        }
+        run.ledger.leftOut(lost.stream().map(use).toList());
+        leftOut.computeIfAbsent(folder.id(), _ -> new ArrayList<>()).addAll(lost);
+        var rest = new StoreSnapshot.Page(page.firstUid(), page.messages() - lost.size(), page.modSeq());
+        return writeListing(run.index, file, rest, messages, refs).stale(); // so the next run tries again
+    }
+
+    private static List<StoreSnapshot.Message> lacking(
+            List<StoreSnapshot.Message> messages, Map<Long, Point.Ref> refs) {
+        return messages.stream()
+                .filter(message -> !refs.containsKey(message.body().bodyId()))
+                .toList();
+    }
+
+    /// Stores damaged bodies again from earlier restore points, whose packs may be about to expire.
+    private void copyEarlier(List<BodyBackup.Wanted> damaged, Map<Long, Point.Ref> refs) throws IOException {
+        if (!damaged.isEmpty()) {
+            new BodySearch(
+                            run.reader,
+                            damaged,
+                            (wanted, eml) -> refs.put(
+                                    wanted.body().bodyId(), copy(wanted.body().bodyId(), eml)))
+                    .run(run.repository);
+        }
+    }
+
+    private Point.Ref copy(long bodyId, Point.Ref eml) throws IOException {
+        try (InputStream bytes = run.reader.open(eml)) {
+            return run.mail.add(mailFile(bodyId), eml.size(), bytes);
+        }
+    }
+
+    private String mailFile(long bodyId) {
+        return group + "/mail/" + bodyId + ".eml";
     }
 
     /// The ids of about a pack of bodies.
@@ -188,6 +266,7 @@ final class ServerBackup {
         return ids.build();
     }
 
+    /// Lists the messages whose bodies are stored.
     private Point.Listing writeListing(
             PackWriter writer,
             String file,
@@ -199,6 +278,9 @@ final class ServerBackup {
         Map<String, Long> bytes = new TreeMap<>();
         for (StoreSnapshot.Message message : messages) {
             Point.Ref ref = refs.get(message.body().bodyId());
+            if (ref == null) {
+                continue;
+            }
             if (ref.crc32c() != message.body().crc32c()
                     || ref.size() != message.body().length()) {
                 throw new IOException(ref.file() + " does not match its checksum in the store");
@@ -212,14 +294,24 @@ final class ServerBackup {
         return new Point.Listing(page, writer.add(file, items), bytes);
     }
 
+    /// Leaves out those that are damaged and could not be repaired.
     private Map<Long, Point.Ref> bodies(Stream<Long> ids) throws IOException {
         Map<Long, Point.Ref> refs = new HashMap<>();
-        StoreSnapshot.BodyReader packing =
-                (id, length, bytes) -> refs.put(id, run.mail.add(group + "/mail/" + id + ".eml", length, bytes));
-        if (run.mail.framed()) {
-            store.storedBodies(
-                    ids.distinct().toList(),
-                    (id, _, stored) -> packing.read(id, new DataInputStream(stored).readLong(), stored));
+        boolean records = run.mail.framed();
+        var packing = new StoreSnapshot.BodyReader() {
+            @Override
+            public void read(long id, long length, InputStream bytes) throws IOException {
+                long size = records ? new DataInputStream(bytes).readLong() : length;
+                refs.put(id, run.mail.add(mailFile(id), size, bytes, records));
+            }
+
+            @Override
+            public boolean skip(long id) {
+                return true;
+            }
+        };
+        if (records) {
+            store.storedBodies(ids.distinct().toList(), packing);
         } else {
             store.bodies(ids.distinct().toList(), packing);
         }
@@ -253,12 +345,26 @@ final class ServerBackup {
                 !some.isEmpty();
                 some = store.queued(some.getLast().number())) {
             Map<Long, Point.Ref> refs = bodies(some.stream().map(Queued::bodyId));
+            Predicate<Queued> lacking = each -> !refs.containsKey(each.bodyId());
+            // The queue has no checksums, so its entries are found by their numbers.
+            copyEarlier(
+                    some.stream()
+                            .filter(lacking)
+                            .map(each -> new BodyBackup.Wanted(
+                                    new KeptBody(each.bodyId(), each.length(), 0), List.of(BodyUse.of(each))))
+                            .toList(),
+                    refs);
+            List<BodyUse> lost = some.stream().filter(lacking).map(BodyUse::of).toList();
+            if (!lost.isEmpty()) {
+                run.ledger.leftOut(lost);
+            }
             for (Point.Ref ref : refs.values()) {
                 run.use(ref);
             }
             files.add(run.use(run.index.add(
                     group + "/queue/" + some.getFirst().number() + ".json",
                     some.stream()
+                            .filter(lacking.negate())
                             .map(each -> new Point.Waiting(each, refs.get(each.bodyId())))
                             .toList())));
         }

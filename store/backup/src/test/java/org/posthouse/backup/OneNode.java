@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,6 +18,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 import org.posthouse.backup.storage.Target;
 import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.ClusterImage;
@@ -47,9 +50,15 @@ import org.posthouse.mailstore.StoreRuntime;
 import org.posthouse.mailstore.StoreService;
 import org.posthouse.mailstore.StoreSettings;
 import org.posthouse.mailstore.UserMail;
+import org.posthouse.mailstore.index.Keys;
 import org.posthouse.mailstore.index.MessageRow;
+import org.posthouse.mailstore.index.Rows;
 import org.posthouse.mailstore.index.StoreMemory;
+import org.posthouse.mailstore.segments.BodyBackup;
+import org.posthouse.mailstore.segments.BodyRepairs;
+import org.posthouse.mailstore.segments.SegmentRecord;
 import org.posthouse.replication.LocalLog;
+import org.posthouse.testkit.Wait;
 import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.TrustedClock;
 
@@ -64,6 +73,7 @@ public final class OneNode extends DirectNode implements AutoCloseable {
     final Jobs jobs;
     final Map<String, PartnerNode> partners = new TreeMap<>();
     String unreachable = "";
+    volatile Optional<BodyBackup> bodyBackup = Optional.empty();
     Runnable beforeEachRequest = () -> {};
     Runnable beforeEachImage = () -> {};
     Instant now = Instant.parse("2026-03-02T12:00:00Z");
@@ -118,7 +128,7 @@ public final class OneNode extends DirectNode implements AutoCloseable {
             StorageGroup group = new StorageGroup(
                     folder.resolve(name.equals("vs1") ? "store" : name),
                     memory,
-                    StoreSettings.defaults().withUses(Map.of("Sent", "\\Sent")),
+                    StoreSettings.defaults().withUses(Map.of("Sent", "\\Sent")).withRepairer(repairs(name)),
                     new Gate("n1.1"));
             stores.put(name, StoreService.openAlone(group, new LocalLog(group)));
         }
@@ -127,6 +137,48 @@ public final class OneNode extends DirectNode implements AutoCloseable {
         host = new BackupNode(this, Target::storage, this::mail, secrets, () -> dkimKeys, kept -> dkimKeys = kept);
         jobs = new Jobs(host, new JobRunner("backup", () -> now.toEpochMilli(), Runnable::run));
         jobs.start();
+    }
+
+    private BodyRepairs repairs(String group) {
+        return new BodyRepairs(group, folder, background(), new BodyRepairs.Sources() {
+            @Override
+            public Optional<StorageGroup> replica() {
+                return OneNode.this.replica(group);
+            }
+
+            @Override
+            public List<String> others() {
+                return List.of();
+            }
+
+            @Override
+            public void fetch(String node, long bodyId, Path into) {
+                throw new AssertionError("there is no other replica");
+            }
+
+            @Override
+            public Optional<BodyBackup> backup() {
+                return bodyBackup;
+            }
+
+            @Override
+            public DirectoryImage directory() {
+                return image().directory();
+            }
+        });
+    }
+
+    /// Flips a bit in a body's last piece.
+    void damage(long bodyId) throws IOException {
+        List<Rows.Place> places = new ArrayList<>();
+        store.group()
+                .index()
+                .scan(Keys.places(bodyId), Keys.places(bodyId), (_, row) -> places.add(Rows.Place.decode(row)));
+        Path segment = store.group().segments().file(places.getLast().segment());
+        byte[] bytes = Files.readAllBytes(segment);
+        bytes[(int) places.getLast().position() + SegmentRecord.HEADER_BYTES] ^= 1;
+        boolean _ = segment.toFile().setWritable(true);
+        Files.write(segment, bytes, StandardOpenOption.WRITE);
     }
 
     /// Has the helpers use this virtual server from now on.
@@ -308,6 +360,8 @@ public final class OneNode extends DirectNode implements AutoCloseable {
     @Override
     public void close() {
         partners.values().forEach(PartnerNode::awaitIdle);
+        Path fetched = folder.resolve("repair");
+        Wait.until("the repairs have ended", () -> Files.notExists(fetched) || PathUtils.isEmptyDirectory(fetched));
         stores.values().forEach(each -> each.group().close());
         memory.close();
     }

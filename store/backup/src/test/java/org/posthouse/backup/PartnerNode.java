@@ -57,6 +57,7 @@ final class PartnerNode extends DirectNode implements Storage {
                 _ -> {});
         List<Offer> offers = new ArrayList<>(host.secrets().calls());
         offers.addAll(List.of(new SnapshotService(host).offer(), Partners.offer(host), RemoteFill.offer(host)));
+        offers.add(new SavedBodies(host).offer());
         cluster.offer(name, offers);
         first.partners.put(name, this);
     }

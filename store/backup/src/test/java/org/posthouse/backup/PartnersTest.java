@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -77,6 +78,29 @@ class PartnersTest extends WithBackup {
                 Wait.until("both partners work", () -> begun.size() == 2);
             };
         }
+    }
+
+    @Test
+    void damagedMessagesAreNamedWhoeverReadsAndWritesThem() throws IOException {
+        for (String server : SERVERS) {
+            node.on(server).damage(node.rows(user(server), "INBOX").getFirst().bodyId());
+        }
+        BackupResult result = node.run(new BackupRequest.Run());
+        assertThat(second.written).isNotEmpty();
+        assertThat(result.notes()).hasSize(3).allMatch(note -> note.endsWith("folder \"INBOX\", UID 1."));
+
+        second.mounted = Files.createDirectory(dir.resolve("unmounted"));
+        third.mounted = second.mounted;
+        assertThat(node.run(new BackupRequest.Run()).notes()).containsExactlyInAnyOrderElementsOf(result.notes());
+    }
+
+    @Test
+    void aDamagedBodyComesThroughTheNodeThatHasTheBackup() throws IOException {
+        backUp();
+        third.mounted = Files.move(backup, dir.resolve("on-n3"));
+        node.bodyBackup = Optional.of(new SavedBodies(node.host));
+        node.on("vs1").damage(node.rows(user("vs1"), "Work").getFirst().bodyId());
+        assertThat(node.texts(user("vs1"), "Work")).containsExactly("1 work on vs1");
     }
 
     private Path copyOfBackup() throws IOException {

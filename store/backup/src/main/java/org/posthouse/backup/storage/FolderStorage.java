@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Optional;
+import org.apache.commons.io.IOUtils;
 import org.apache.commons.io.file.PathUtils;
 import org.apache.commons.io.function.IOBiConsumer;
 import org.posthouse.backup.Repository;
@@ -53,7 +54,12 @@ public record FolderStorage(Path root) implements Storage {
                     throw e;
                 }
             }
-            Durable.syncFolder(folder.getParent());
+            try {
+                Durable.syncFolder(folder.getParent());
+            } catch (IOException e) {
+                IOUtils.closeQuietly(() -> Files.delete(folder), e::addSuppressed); // or it would count as synced
+                throw e;
+            }
         }
     }
 
