@@ -1,7 +1,5 @@
 package org.posthouse.fulltext;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +21,6 @@ import org.posthouse.jobs.Background;
 import org.posthouse.mailstore.Bodies;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
-import org.posthouse.wire.AtomicFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,7 +72,6 @@ public final class FullText implements AutoCloseable {
     private long failedAtNanos; // of the thread, 0 for never
     private boolean tight; // of the thread
     private boolean stalled; // of the thread
-    private String progress = ""; // of the thread
 
     /// An index that may be asked.
     ///
@@ -344,6 +340,9 @@ public final class FullText implements AutoCloseable {
                 failure);
         try {
             TextIndex.delete(folder);
+            if (!unwanted.getAsBoolean()) { // Otherwise it may have been deleted under this thread.
+                TextIndex.reportRebuild(folder);
+            }
         } catch (IOException e) {
             LOG.warn("{}: {} cannot be deleted: {}", name, folder, e.toString());
             again = true;
@@ -358,7 +357,6 @@ public final class FullText implements AutoCloseable {
             return;
         }
         damage = null;
-        progress = "";
         nudged = true;
         try (TextIndex index = TextIndex.open(folder, space);
                 TextKeeper keeper = new TextKeeper(bodies, index, indexer.apply(index), pace, this::applied)) {
@@ -372,11 +370,13 @@ public final class FullText implements AutoCloseable {
     private void follow(TextIndex index, TextKeeper keeper) throws IOException {
         long commitNanos = background.nanos() + COMMIT_EVERY.toNanos();
         long newsAt = 0; // bodies added
+        IndexScrubber scrubber = new IndexScrubber(folder, index, background.nanos());
         while (!closed && !unwanted.getAsBoolean()) {
             keeper.requireOpen();
             if (damage != null) {
                 throw new IOException("a search has failed", damage);
             }
+            scrub(scrubber);
             boolean due = background.nanos() - commitNanos >= 0;
             if (!nudged && !due) {
                 park(background.untilPoll(TRY_AGAIN_AFTER));
@@ -399,7 +399,7 @@ public final class FullText implements AutoCloseable {
                 keeper.commit();
                 commitNanos = background.nanos() + COMMIT_EVERY.toNanos();
             }
-            report(index, keeper.backlog());
+            index.showProgress(keeper.backlog().size());
             if (news) {
                 newsAt = keeper.added() + NEWS_BODIES;
                 LOG.info("{}: the {} index has caught up, {} bodies", name, subject, index.size());
@@ -448,12 +448,12 @@ public final class FullText implements AutoCloseable {
         asked = new Asked(index, backlog.lineage(), backlog.comparedUpTo());
     }
 
-    /// Updates the file `progress`, which is for operators and never read here.
-    private void report(TextIndex index, Backlog backlog) throws IOException {
-        String now = "indexed " + index.size() + "\npending " + backlog.size() + "\n";
-        if (!now.equals(progress)) {
-            AtomicFiles.write(folder.resolve("progress"), now.getBytes(UTF_8), AtomicFiles.Sync.NONE);
-            progress = now;
+    private void scrub(IndexScrubber scrubber) throws IOException {
+        try {
+            scrubber.step(background.nanos());
+        } catch (IOException e) {
+            damaged(e);
+            throw e;
         }
     }
 

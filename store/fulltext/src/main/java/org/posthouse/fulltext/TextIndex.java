@@ -1,24 +1,33 @@
 package org.posthouse.fulltext;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.lucene.index.ConcurrentMergeScheduler;
 import org.apache.lucene.index.DirectoryReader;
+import org.apache.lucene.index.IndexFileNames;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.index.ReaderManager;
+import org.apache.lucene.index.SegmentInfos;
 import org.apache.lucene.index.TieredMergePolicy;
 import org.apache.lucene.store.AlreadyClosedException;
 import org.apache.lucene.store.LockObtainFailedException;
 import org.apache.lucene.store.MMapDirectory;
 import org.apache.lucene.util.BytesRef;
 import org.apache.lucene.util.IOUtils;
+import org.posthouse.wire.AtomicFiles;
+import org.posthouse.wire.damage.DamageLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +39,9 @@ import org.slf4j.LoggerFactory;
 final class TextIndex implements AutoCloseable {
     /// Changes when documents are made in another way: what was made before is made anew.
     private static final String FORMAT = "3";
+
+    /// For operators. It says `pending 0` only once there is a commit.
+    private static final String PROGRESS = "progress";
 
     private static final String FORMAT_KEY = "format";
     private static final String VOCABULARY = "vocabulary";
@@ -57,6 +69,16 @@ final class TextIndex implements AutoCloseable {
     private final Vocabulary vocabulary = new Vocabulary();
     private Map<String, String> committed = new TreeMap<>();
     private int wordsSaved;
+    private Set<String> committedFiles = Set.of();
+
+    /// The index is another release's, which is no damage.
+    private static final class OtherFormatException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        OtherFormatException(String format) {
+            super("it has the format " + format + ", not " + FORMAT);
+        }
+    }
 
     /// The index is open already: whoever has it is about to close it.
     static final class InUseException extends IOException {
@@ -74,7 +96,12 @@ final class TextIndex implements AutoCloseable {
             writer.getLiveCommitData().forEach(entry -> committed.put(entry.getKey(), entry.getValue()));
         }
         if (!committed.isEmpty() && !FORMAT.equals(committed.get(FORMAT_KEY))) {
-            throw new IOException("it has the format " + committed.get(FORMAT_KEY) + ", not " + FORMAT);
+            throw new OtherFormatException(committed.get(FORMAT_KEY));
+        }
+        if (!committed.isEmpty()) {
+            listCommit();
+        } else if (readProgress().endsWith("pending 0\n")) {
+            throw new IOException("its commit is missing");
         }
         this.readers = new ReaderManager(writer);
         this.records = new RecordTable("record", writer, readers);
@@ -107,13 +134,28 @@ final class TextIndex implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             LOG.warn("The text index in {} cannot be used, rebuilding it: {}", folder, e.toString());
             delete(folder);
-            return tryOpen(folder, space);
+            TextIndex empty = tryOpen(folder, space);
+            if (!(e instanceof OtherFormatException)) {
+                reportRebuild(folder);
+            }
+            return empty;
         }
+    }
+
+    static void reportRebuild(Path folder) {
+        DamageLog.repaired(folder, "This search index was deleted, and is rebuilt from the mail.");
     }
 
     private static TextIndex tryOpen(Path folder, IndexSpace space) throws IOException {
         Files.createDirectories(folder);
-        MMapDirectory directory = new MMapDirectory(folder);
+        MMapDirectory directory = new MMapDirectory(folder) {
+            @Override
+            public void syncMetaData() throws IOException { // Lucene's own ignores a failure.
+                try (FileChannel names = FileChannel.open(folder)) {
+                    names.force(true);
+                }
+            }
+        };
         IndexWriter writer = null;
         TextIndex index = null;
         boolean opened = false;
@@ -149,8 +191,12 @@ final class TextIndex implements AutoCloseable {
         if (Files.notExists(folder)) {
             return;
         }
+        // In this order, what a crash leaves does not look damaged.
+        Files.deleteIfExists(folder.resolve(PROGRESS));
+        Comparator<Path> commitsFirst =
+                Comparator.comparing(file -> !file.getFileName().toString().startsWith(IndexFileNames.SEGMENTS));
         try (Stream<Path> files = Files.list(folder)) {
-            for (Path file : files.toList()) {
+            for (Path file : files.sorted(commitsFirst).toList()) {
                 Files.deleteIfExists(file);
             }
         }
@@ -209,6 +255,33 @@ final class TextIndex implements AutoCloseable {
         writer.setLiveCommitData(data.entrySet(), !data.equals(committed));
         writer.commit();
         committed = data;
+        listCommit();
+    }
+
+    private void listCommit() throws IOException {
+        committedFiles = Set.copyOf(SegmentInfos.readLatestCommit(directory).files(true));
+    }
+
+    /// The files of the last commit, which stay until the next.
+    Set<String> committedFiles() {
+        return committedFiles;
+    }
+
+    /// Updates the file `progress`.
+    void showProgress(long pending) throws IOException {
+        Path file = directory.getDirectory().resolve(PROGRESS);
+        String now = "indexed " + size() + "\npending " + pending + "\n";
+        if (!now.equals(readProgress())) {
+            AtomicFiles.write(file, now.getBytes(UTF_8), AtomicFiles.Sync.NONE);
+        }
+    }
+
+    private String readProgress() {
+        try {
+            return Files.readString(directory.getDirectory().resolve(PROGRESS));
+        } catch (IOException _) {
+            return "";
+        }
     }
 
     /// A part of the state of the last commit.

@@ -11,8 +11,8 @@
 ///   message exactly if one of the message's words contains it. What is not certain is said to be a candidate, and
 ///   what is not in the index is said to be unknown ([Matches]).
 /// - A search reads the records of the messages that it searches, and no others.
-/// - A crash leaves an index that is behind, never one that is wrong. A damaged one is noticed when it is opened or
-///   used, and made anew.
+/// - A crash leaves an index that is behind, never one that is wrong. A damaged one is noticed when it is opened,
+///   used or scrubbed ([IndexScrubber]), and made anew.
 /// - No thread that reads or writes here may be interrupted: Lucene's files would be closed under it.
 ///
 /// **To read first**: [SoughtText] (a search), [TextSearch] (which text a message has), [FullText] (keeps the index

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.jobs.Background;
+import org.posthouse.wire.damage.Damage;
+import org.posthouse.wire.damage.DamageLog;
 
 /// The index beside its store: whatever happens to it, a search finds what reading finds.
 class FullTextTest {
@@ -208,12 +210,26 @@ class FullTextTest {
             IndexedStore.awaitCaughtUp(index);
         }
         IndexedStore.damage(texts, new String(Folding.of("quick")));
-        try (FullText index = at.keep(texts)) {
+        try (DamageLog log = DamageLog.open(folder);
+                FullText index = at.keep(texts)) {
             IndexedStore.awaitCaughtUp(index);
-            assertThat(known(index, "quick", 1)).isEqualTo(Matches.UNKNOWN);
-            IndexedStore.awaitCaughtUp(index);
+            assertThat(log.entries())
+                    .as("before any search")
+                    .extracting(Damage::item)
+                    .containsExactly("fulltext");
             assertThat(known(index, "uick", 1)).isEqualTo(100);
             at.agrees(index, LOOKED);
+        }
+    }
+
+    @Test
+    void damageThatASearchMeetsIsNoWrongAnswer() throws Exception {
+        try (FullText index = at.keep(texts)) {
+            IndexedStore.awaitCaughtUp(index);
+            IndexedStore.damage(texts, new String(Folding.of("quick")));
+            at.agrees(index, LOOKED);
+            IndexedStore.awaitCaughtUp(index);
+            assertThat(known(index, "uick", 1)).isEqualTo(100);
         }
     }
 

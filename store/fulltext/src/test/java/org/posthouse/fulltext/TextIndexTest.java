@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,6 +24,8 @@ import org.apache.lucene.store.ByteBuffersDirectory;
 import org.apache.lucene.store.MMapDirectory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.wire.damage.Damage;
+import org.posthouse.wire.damage.DamageLog;
 
 class TextIndexTest {
     @TempDir
@@ -296,6 +300,50 @@ class TextIndexTest {
         IndexedStore.damage(folder, "quick");
         try (TextIndex index = IndexedStore.open(folder)) {
             assertThatThrownBy(() -> index.marks(0, 100, 10)).hasMessage("checksum mismatch in record 7");
+        }
+    }
+
+    @Test
+    void scrubbingFindsAnyDamageToAnyFile() throws IOException {
+        try (TextIndex index = IndexedStore.open(folder)) {
+            addTwo(index);
+            index.commit(Map.of());
+            assertThat(index.committedFiles()).hasSizeGreaterThan(3);
+            for (String name : index.committedFiles()) {
+                new IndexScrubber(folder, index, 0).step(0);
+                Path file = folder.resolve(name);
+                byte[] whole = Files.readAllBytes(file);
+                byte[] flipped = whole.clone();
+                flipped[whole.length / 2] ^= 1;
+                for (byte[] bad : List.of(flipped, new byte[whole.length], Arrays.copyOf(whole, 20), new byte[0])) {
+                    Files.write(file, bad);
+                    assertThatThrownBy(() -> new IndexScrubber(folder, index, 0).step(0))
+                            .hasMessageContaining(name);
+                }
+                Files.write(file, whole);
+                Files.delete(file);
+                assertThatThrownBy(() -> new IndexScrubber(folder, index, 0).step(0))
+                        .hasMessageContaining(name);
+                Files.write(file, whole);
+            }
+        }
+    }
+
+    @Test
+    void aLostCommitIsReportedButNotACrashBeforeTheFirst() throws IOException {
+        Path texts = folder.resolve("texts");
+        try (DamageLog log = DamageLog.open(folder)) {
+            try (TextIndex index = IndexedStore.open(texts)) {
+                index.showProgress(10);
+            }
+            try (TextIndex index = IndexedStore.open(texts)) {
+                index.commit(Map.of());
+                index.showProgress(0);
+            }
+            assertThat(log.entries()).isEmpty();
+            Files.delete(texts.resolve("segments_1"));
+            IndexedStore.open(texts).close();
+            assertThat(log.entries()).extracting(Damage::item).containsExactly("texts");
         }
     }
 
