@@ -1,6 +1,5 @@
 package org.posthouse.agent;
 
-import org.posthouse.mailstore.segments.BodyRepairer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +31,7 @@ import org.posthouse.mailstore.Retention;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreService;
 import org.posthouse.mailstore.copy.WorkingCopy;
+import org.posthouse.mailstore.segments.BodyRepairer;
 import org.posthouse.replication.DamagedReplicaException;
 import org.posthouse.replication.Durable;
 import org.posthouse.replication.GroupListener;

@@ -131,7 +131,7 @@ public final class StorageGroup implements ReplicatedState {
         }
         meta = value == null ? new Meta() : Meta.decode(value);
         if (restored) {
-            SegmentTable.pad(index, segments);
+            SegmentTable.pad(this);
         }
         String shortened = SegmentTable.check(index, segments, meta);
         if (shortened != null) {

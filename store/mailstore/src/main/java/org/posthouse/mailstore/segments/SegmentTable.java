@@ -1,13 +1,12 @@
 package org.posthouse.mailstore.segments;
 
-import java.io.File;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.apply.Transaction;
 import org.posthouse.mailstore.index.HotRows;
 import org.posthouse.mailstore.index.Index;
@@ -94,20 +93,11 @@ public final class SegmentTable {
 
     /// Gives each segment of a restored snapshot the length that the index notes, since nothing could rebuild it. The
     /// bodies that were cut off read as damaged, and are repaired like any others.
-    public static void pad(Index index, Segments segments) throws IOException {
+    public static void pad(StorageGroup group) throws IOException {
         Map<Integer, Long> lengths = new TreeMap<>();
-        forEach(index, (number, row) -> lengths.put(number, row.length()));
+        forEach(group.index(), (number, row) -> lengths.put(number, row.length()));
         for (Map.Entry<Integer, Long> segment : lengths.entrySet()) {
-            if (segments.lengthOnDisk(segment.getKey()) != segment.getValue()) {
-                segments.damaged().add(segment.getKey());
-                File file = segments.file(segment.getKey()).toFile();
-                boolean _ = file.setWritable(true);
-                try (RandomAccessFile padded = new RandomAccessFile(file, "rw")) {
-                    padded.setLength(segment.getValue());
-                    padded.getFD().sync();
-                }
-                boolean _ = file.setWritable(false);
-            }
+            boolean _ = SegmentFiles.restoreLength(group, segment.getKey(), segment.getValue());
         }
     }
 }
