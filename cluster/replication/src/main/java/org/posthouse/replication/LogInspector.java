@@ -72,7 +72,7 @@ public final class LogInspector {
     /// @param end how many of its bytes hold entries, the header included; what follows is padding
     record Tail(Path path, long first, int end) {}
 
-    private record Segment(Path path, long first, long last) {
+    record Segment(Path path, long first, long last) {
         boolean open() {
             return last < 0;
         }
@@ -232,7 +232,7 @@ public final class LogInspector {
         return HEADER.clone();
     }
 
-    private static List<Segment> segments(Path current) throws IOException {
+    static List<Segment> segments(Path current) throws IOException {
         List<Segment> segments = new ArrayList<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(current, "log_*")) {
             for (Path file : files) {
@@ -301,7 +301,7 @@ public final class LogInspector {
     }
 
     /// Whether a sector that ends within a range has nothing but zeroes there.
-    private static boolean hasZeroSector(byte[] bytes, int from, int to) {
+    static boolean hasZeroSector(byte[] bytes, int from, int to) {
         boolean zero = true;
         for (int at = from; at < to; at++) {
             zero &= bytes[at] == 0;
