@@ -22,7 +22,9 @@ final class FolderOwner {
 
     /// Like [#handOver], but does not walk the mail after a command that leaves it to the nodes.
     static void handOverAfter(String command, Path dir) {
-        handOver(dir, OperationCatalog.find(command).isEmpty() && !command.matches("apply|config export"));
+        if (!command.equals("node rescue")) {
+            handOver(dir, OperationCatalog.find(command).isEmpty() && !command.matches("apply|config export"));
+        }
     }
 
     /// Like [#handOver], after a command that has written only settings.

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 /// The `node` commands that act on this machine, or on the processes of a sample cluster.
 @Command(
         name = "node",
-        subcommands = NodeRunCommand.class,
+        subcommands = {NodeRunCommand.class, NodeRescueCommand.class},
         mixinStandardHelpOptions = true,
         description = "Manage nodes. In a sample cluster, also kill, freeze, start and stop nodes and front ends.")
 final class NodeCommand extends OperatorCommand {

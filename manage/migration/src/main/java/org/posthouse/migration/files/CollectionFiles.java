@@ -51,9 +51,14 @@ final class CollectionFiles {
     private CollectionFiles() {}
 
     static List<ItemImport.Count> write(UserMail mail, ExportTarget target) throws IOException {
+        return write(mail, new ExportedCollections(mail).all(), target);
+    }
+
+    static List<ItemImport.Count> write(UserMail mail, Map<CollectionId, CollectionSettings> all, ExportTarget target)
+            throws IOException {
         ExportedCollections collections = new ExportedCollections(mail);
         List<ItemImport.Count> counts = new ArrayList<>();
-        for (var each : collections.all().entrySet()) {
+        for (var each : all.entrySet()) {
             CollectionId id = each.getKey();
             if (id.isDefault() && each.getValue().properties().isEmpty() && collections.isEmpty(id)) {
                 continue;

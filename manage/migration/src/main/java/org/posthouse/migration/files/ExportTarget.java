@@ -69,6 +69,11 @@ final class ExportTarget implements AutoCloseable {
         Files.setLastModifiedTime(file, FileTime.from(modified));
     }
 
+    /// Takes over a file; not for a zip.
+    void move(Path file, String name, Instant modified) throws IOException {
+        Files.setLastModifiedTime(Files.move(file, path(name)), FileTime.from(modified));
+    }
+
     private Path path(String name) {
         Path path = FileNames.resolve(partial, name).normalize();
         if (!path.startsWith(partial)) {

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.posthouse.calendars.ExportedCollections;
 import org.posthouse.calendars.HeldItems;
 import org.posthouse.calendars.files.ItemImport;
@@ -68,7 +67,7 @@ public final class FileExport {
                             : CollectionFiles.write(mail, target);
             FileReport report = export.write(folders, format == Format.MBOX, items);
             if (only.isEmpty() && format != Format.MBOX) { // among mbox files, readers would take it for a folder
-                export.records();
+                records(mail, target);
             }
             target.complete();
             return report;
@@ -79,7 +78,7 @@ public final class FileExport {
             throws IOException {
         List<FileReport.Folder> done = new ArrayList<>();
         List<Remark> notes = new ArrayList<>();
-        StringBuilder subscriptions = new StringBuilder("V\t2\n\n");
+        StringBuilder subscriptions = new StringBuilder(MaildirIndex.SUBSCRIPTIONS_HEAD);
         for (UserMail.Folder folder : folders) {
             String whole = mbox ? FileNames.inMbox(folder.name()) : FileNames.inMaildir(folder.name());
             String name = FileNames.shortened(whole);
@@ -94,7 +93,7 @@ public final class FileExport {
             if (mbox) {
                 mbox(name, folder, messages, keywords);
             } else {
-                maildir(name.equals(MailboxNames.INBOX) ? "" : "." + name + "/", folder, messages, keywords);
+                maildir(MaildirIndex.directory(name), folder, messages, keywords);
             }
             if (folder.subscribed()) {
                 subscriptions.append(name.replace(mbox ? '/' : '.', '\t')).append('\n');
@@ -109,7 +108,7 @@ public final class FileExport {
         return FileReport.of(done, collections, skipped, notes);
     }
 
-    private void records() throws IOException {
+    static void records(UserMail mail, ExportTarget target) throws IOException {
         Map<String, String> records =
                 mail.permanentRecords(key -> !ExportedCollections.covers(key) && !HeldItems.covers(key));
         if (!records.isEmpty()) {
@@ -145,11 +144,7 @@ public final class FileExport {
                     body::transferTo);
         });
         target.text(directory + MaildirIndex.UID_LIST, uids.toString());
-        target.text(
-                directory + MaildirIndex.KEYWORDS,
-                keywords.stream()
-                        .map(keyword -> keywords.indexOf(keyword) + " " + keyword + "\n")
-                        .collect(Collectors.joining()));
+        target.text(directory + MaildirIndex.KEYWORDS, MaildirIndex.keywordLines(keywords));
     }
 
     private void mbox(String name, UserMail.Folder folder, List<Message> messages, List<String> keywords)

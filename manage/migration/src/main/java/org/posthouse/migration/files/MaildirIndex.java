@@ -26,6 +26,7 @@ final class MaildirIndex {
     static final String UID_LIST = "dovecot-uidlist";
     static final String KEYWORDS = "dovecot-keywords";
     static final String SUBSCRIPTIONS = "subscriptions";
+    static final String SUBSCRIPTIONS_HEAD = "V\t2\n\n";
     static final int KEYWORDS_MAX = 26;
 
     /// In the order of the bits of [Flags].
@@ -131,6 +132,17 @@ final class MaildirIndex {
                         .mapToObj(letter -> letter == 'P' ? "$Forwarded" : keywords.get(letter))
                         .filter(Objects::nonNull)
                         .toList()));
+    }
+
+    /// Where an export has a folder, by its [FileNames#inMaildir].
+    static String directory(String name) {
+        return name.equals(MailboxNames.INBOX) ? "" : "." + name + "/";
+    }
+
+    static String keywordLines(List<String> keywords) {
+        return keywords.stream()
+                .map(keyword -> keywords.indexOf(keyword) + " " + keyword + "\n")
+                .collect(Collectors.joining());
     }
 
     /// The end of a name for an export.

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
@@ -30,27 +31,36 @@ public final class ConfigOperations {
     record Export() implements OperationRequest<ObjectNode> {
         @Override
         public ObjectNode run(Invocation call) throws IOException {
-            ClusterImage image = call.control().wholeImage().named();
-            ObjectNode root = JsonMappers.DATA.createObjectNode();
-            ConfigKinds.SECTIONS.forEach(root::putObject);
-            for (ConfigKind kind : ConfigKinds.ALL) {
-                ConfigValues values = kind.in(image);
-                for (List<String> path : values.exported()) {
-                    ObjectNode parent = root;
-                    for (String key : path.subList(0, path.size() - 1)) {
-                        parent = parent.withObjectProperty(key);
-                    }
-                    parent.set(path.getLast(), values.get(path).deepCopy());
-                }
-            }
-            markManaged(image, root);
-            return root;
+            return export(call.control().wholeImage().named());
         }
 
         @Override
         public Object text(ObjectNode root) {
             return ConfigYaml.of(root);
         }
+    }
+
+    /// Returns some sections of the export of a named image.
+    public static String yaml(ClusterImage image, Predicate<String> sections) {
+        return ConfigYaml.of(export(image)
+                .retain(ConfigKinds.SECTIONS.stream().filter(sections).toList()));
+    }
+
+    private static ObjectNode export(ClusterImage image) {
+        ObjectNode root = JsonMappers.DATA.createObjectNode();
+        ConfigKinds.SECTIONS.forEach(root::putObject);
+        for (ConfigKind kind : ConfigKinds.ALL) {
+            ConfigValues values = kind.in(image);
+            for (List<String> path : values.exported()) {
+                ObjectNode parent = root;
+                for (String key : path.subList(0, path.size() - 1)) {
+                    parent = parent.withObjectProperty(key);
+                }
+                parent.set(path.getLast(), values.get(path).deepCopy());
+            }
+        }
+        markManaged(image, root);
+        return root;
     }
 
     /// A provider's users appear only if the file says something of them, so that it does not change with the staff.

@@ -1,0 +1,174 @@
+package org.posthouse.operations.rescue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.posthouse.agent.ImageRescue;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.Registry;
+import org.posthouse.cluster.SortedMaps;
+import org.posthouse.cluster.change.Event;
+import org.posthouse.cluster.directory.Addresses;
+import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.cluster.directory.ScimTables;
+import org.posthouse.cluster.directory.Tenant;
+import org.posthouse.directory.ImportedHash;
+import org.posthouse.migration.files.RescueExport;
+import org.posthouse.operations.config.ConfigOperations;
+import org.posthouse.replication.RescueFindings;
+import org.posthouse.wire.Csv;
+
+/// Matches the stores' accounts with the directory's users, and writes the directory.
+final class RescuedUsers {
+    /// The sections of the configuration file that name no machine or virtual server.
+    private static final Set<String> DIRECTORY =
+            Set.of("tenants", "domains", "ldap", "oidc", "users", "mailboxes", "aliases", "lists", "send-as", "roles");
+
+    /// The user's first address, and the version of the image that added the user.
+    private static final Pattern STORED_NAME = Pattern.compile("(.+@[^@#]+)(?:#(\\d{1,18}))?");
+
+    private final ImageRescue.Rescued rescued;
+    private final Path to;
+    private final RescueFindings findings;
+
+    /// The exported folders, by stored name and storage group.
+    private final Map<String, SortedMap<String, Path>> accounts = new TreeMap<>();
+
+    private final Set<String> placed = new HashSet<>();
+    private DirectoryImage directory;
+
+    private record Stranger(String account, String address, long version) {}
+
+    RescuedUsers(ImageRescue.Rescued rescued, Path to, RescueFindings findings) {
+        this.rescued = rescued;
+        this.to = to;
+        this.findings = findings;
+        directory = rescued.image().directory();
+    }
+
+    void exported(String group, String account, Path folder) {
+        accounts.computeIfAbsent(account, _ -> new TreeMap<>()).put(group, folder);
+    }
+
+    /// @return the number of users
+    int write() throws IOException {
+        for (User user : directory.users().values()) {
+            place(user, user.storedAs());
+        }
+        accounts.keySet().removeAll(directory.removed().keySet());
+        for (Stranger stranger : strangers()) {
+            adopt(stranger);
+        }
+        StringBuilder csv = new StringBuilder(Csv.BOM).append(Csv.row("address", "password-hash"));
+        for (User user : directory.users().values()) {
+            String domain = Addresses.domain(user.address());
+            if (!directory.domains().containsKey(domain)) {
+                findings.lost(
+                        domain, "the domain's settings are lost; if it was a tenant's, add that to directory.yaml");
+                directory = directory.with(new Event.DomainAdded(new DirectoryImage.Domain(domain)));
+            }
+            if (!user.team() && user.ldap().isEmpty()) {
+                csv.append(Csv.row(user.address(), hash(user)));
+            }
+        }
+        Files.writeString(to.resolve("users.csv"), csv);
+        addLostTenants();
+        configuration("directory.yaml", DIRECTORY::contains);
+        configuration("settings.yaml", section -> !DIRECTORY.contains(section));
+        return directory.users().size();
+    }
+
+    private void place(User user, String account) throws IOException {
+        SortedMap<String, Path> copies = accounts.remove(account);
+        if (copies != null) {
+            // During a move, two storage groups have the account.
+            Path own =
+                    copies.remove(copies.containsKey(user.virtualServer()) ? user.virtualServer() : copies.firstKey());
+            Files.move(own, RescueExport.folderOf(Files.createDirectories(to.resolve("users")), user.address()));
+            copies.values().forEach(other -> findings.note(other, "is another copy of the mail of " + user.address()));
+            placed.add(user.address());
+        }
+    }
+
+    /// Returns the accounts that the directory lacks, the latest holder of an address first.
+    private List<Stranger> strangers() {
+        return accounts.keySet().stream()
+                .map(STORED_NAME::matcher)
+                .filter(Matcher::matches)
+                .map(name -> new Stranger(
+                        name.group(), name.group(1), name.group(2) == null ? 0 : Long.parseLong(name.group(2))))
+                .sorted(Comparator.comparingLong(Stranger::version).reversed())
+                .toList();
+    }
+
+    private void adopt(Stranger stranger) throws IOException {
+        String address = stranger.address;
+        if (rescued.complete() && stranger.version <= rescued.image().version()) {
+            findings.note(stranger.account, "belongs to no user; its mail is in other/");
+        } else if (placed.contains(address)
+                || (directory.has(address) && !directory.users().containsKey(address))) {
+            findings.lost(stranger.account, "its user is unknown; its mail is in other/");
+        } else if (directory.users().containsKey(address)) {
+            findings.lost(address, "check that the mail is this user's; it was matched by the address alone");
+            place(directory.users().get(address), stranger.account);
+        } else {
+            findings.lost(address, "is missing from the directory, and needs a new password");
+            User user = new User(address, "", "", true, 0, stranger.account);
+            directory = directory.with(new Event.UserPut(user));
+            place(user, stranger.account);
+        }
+    }
+
+    private void addLostTenants() {
+        for (DirectoryImage.Domain domain : directory.domains().values()) {
+            String name = domain.tenant();
+            if (!name.isEmpty() && !directory.tenants().containsKey(name)) {
+                findings.lost(name, "the tenant's limits and settings are lost");
+                directory = directory.tenants(SortedMaps.with(directory.tenants(), name, new Tenant(name)));
+            }
+        }
+    }
+
+    private String hash(User user) {
+        if (user.locked()) {
+            findings.note(user.address(), "is locked, so the password is left out");
+            return "";
+        }
+        try {
+            return user.passwordHash().isEmpty() ? "" : ImportedHash.stored(user.passwordHash());
+        } catch (IllegalArgumentException _) {
+            findings.lost(user.address(), "the password hash cannot be imported; set a new password");
+            return "";
+        }
+    }
+
+    private void configuration(String file, Predicate<String> sections) throws IOException {
+        // An export leaves out what SCIM manages, also that a user is disabled.
+        var tables = new TreeMap<>(rescued.image().registry().tables());
+        List.of(ScimTables.USERS, ScimTables.LINKS).forEach(tables::remove);
+        String yaml;
+        try {
+            yaml = ConfigOperations.yaml(
+                    rescued.image()
+                            .registry(new Registry(tables))
+                            .directory(directory)
+                            .named(),
+                    sections);
+        } catch (RuntimeException e) {
+            findings.lost(file, "lacks settings that cannot be read: " + e);
+            yaml = ConfigOperations.yaml(ClusterImage.EMPTY.directory(directory), sections);
+        }
+        Files.writeString(to.resolve(file), yaml);
+    }
+}
