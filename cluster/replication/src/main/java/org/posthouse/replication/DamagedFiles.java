@@ -3,6 +3,7 @@ package org.posthouse.replication;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -17,23 +18,31 @@ public final class DamagedFiles {
 
     private DamagedFiles() {}
 
-    /// Returns a file's bytes, with zeroes for unreadable pages; none if it cannot be opened. The caller's checksums
-    /// find what is missing.
+    /// As [#readPages], but returns nothing if the file cannot be opened.
     public static byte[] read(Path file) {
+        try {
+            return readPages(file);
+        } catch (IOException | ArithmeticException _) {
+            return new byte[0];
+        }
+    }
+
+    /// Returns a file's bytes, with zeroes for unreadable pages. The caller's checksums find what is missing.
+    public static byte[] readPages(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file)) {
             byte[] bytes = new byte[Math.toIntExact(channel.size())];
             int step = READ_BYTES;
             for (int at = 0; at < bytes.length; ) {
                 try {
                     at += Math.max(1, channel.read(ByteBuffer.wrap(bytes, at, Math.min(step, bytes.length - at)), at));
+                } catch (ClosedChannelException e) {
+                    throw e;
                 } catch (IOException _) {
                     at += step == PAGE_BYTES ? PAGE_BYTES - at % PAGE_BYTES : 0;
                     step = PAGE_BYTES;
                 }
             }
             return bytes;
-        } catch (IOException | ArithmeticException _) {
-            return new byte[0];
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
+import org.posthouse.replication.damage.LastState;
 
 /// The snapshots and the readable log entries in a stopped group's folder. It needs no other file, changes nothing,
 /// and reads on behind damage. [LogInspector] describes the format.
@@ -45,8 +46,10 @@ public final class GroupRemains {
         this.findings = findings;
         snapshots = DamagedFiles.list(folder.resolve("snapshots"), "0\\d{18}-.*", findings)
                 .reversed();
+        long noted = -1;
         for (Path raft : DamagedFiles.list(folder, "[-0-9a-f]{36}", findings)) {
             try {
+                noted = Math.max(noted, LastState.committed(raft.resolve("current")));
                 files.addAll(LogInspector.segments(raft.resolve("current")));
             } catch (IOException e) {
                 findings.note(raft, "cannot be listed: " + e);
@@ -57,6 +60,8 @@ public final class GroupRemains {
             gaps.add(new Gap(folder, last + 1, snapshotIndex(), false));
             last = snapshotIndex();
         }
+        committed = Math.max(committed, noted);
+        endIntact &= last >= noted;
     }
 
     public Path folder() {

@@ -3,7 +3,6 @@ package org.posthouse.replication;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -49,8 +48,7 @@ public final class LogInspector {
     static final int UNFORCED_ENTRIES_MAX = 128;
 
     private static final int SECTOR_BYTES = 512;
-    private static final int BLOCK_BYTES = 4 << 10;
-    private static final int READ_BYTES = 256 << 10;
+
     private static final Logger LOG = LoggerFactory.getLogger(LogInspector.class);
     private static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.US_ASCII);
     private static final Pattern FILE = Pattern.compile("log_(?:inprogress_(\\d+)|(\\d+)-(\\d+))");
@@ -117,7 +115,7 @@ public final class LogInspector {
                 throw new DamagedReplicaException("log entries " + (last + 1) + " to " + (segment.first() - 1)
                         + " are missing before " + segment.path());
             }
-            byte[] bytes = read(segment.path());
+            byte[] bytes = DamagedFiles.readPages(segment.path());
             int valid = HEADER.length;
             long next = segment.first();
             if (startsWithHeader(bytes)) {
@@ -170,26 +168,6 @@ public final class LogInspector {
     /// All log files, oldest first.
     public static List<Path> files(Path current) throws IOException {
         return segments(current).stream().map(Segment::path).toList();
-    }
-
-    /// A log file's bytes. The blocks that the disk cannot read are zeroes.
-    public static byte[] read(Path file) throws IOException {
-        try (FileChannel channel = FileChannel.open(file)) {
-            byte[] bytes = new byte[Math.toIntExact(channel.size())];
-            int step = READ_BYTES;
-            for (int at = 0, count = 0; at < bytes.length && count >= 0; at += count) {
-                try {
-                    count = channel.read(ByteBuffer.wrap(bytes, at, Math.min(step, bytes.length - at)), at);
-                } catch (ClosedChannelException e) {
-                    throw e;
-                } catch (IOException e) {
-                    LOG.debug("Cannot read {} at {}", file, at, e);
-                    count = step == BLOCK_BYTES ? step : 0;
-                    step = BLOCK_BYTES;
-                }
-            }
-            return bytes;
-        }
     }
 
     /// Sizes of the closed log files, newest first, for [Snapshots].

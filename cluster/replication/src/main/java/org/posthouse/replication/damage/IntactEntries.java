@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.posthouse.replication.DamagedFiles;
 import org.posthouse.replication.LogInspector;
 
 /// The entries that can still be read in damaged log files. It holds one file in memory at a time.
@@ -47,7 +48,7 @@ public final class IntactEntries {
     }
 
     private void scan(Path file) throws IOException {
-        byte[] bytes = LogInspector.read(file);
+        byte[] bytes = DamagedFiles.readPages(file);
         int start = LogInspector.header().length;
         List<Run> found = new ArrayList<>();
         boolean garbage = false;
@@ -102,7 +103,7 @@ public final class IntactEntries {
             if (Math.max(done + 1, run.first()) > Math.min(upto, run.last())) {
                 continue;
             }
-            byte[] bytes = LogInspector.read(run.file());
+            byte[] bytes = DamagedFiles.readPages(run.file());
             for (int at = run.offset(); done < Math.min(upto, run.last()); ) {
                 LogInspector.Entry entry = LogInspector.decode(bytes, at);
                 if (entry == null) {
