@@ -1,9 +1,6 @@
 package org.posthouse.link;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,9 +11,9 @@ import java.util.function.Supplier;
 import org.posthouse.link.call.Codec;
 import org.posthouse.link.call.LinkCall;
 import org.posthouse.link.call.RequestCodec;
-import org.posthouse.wire.AtomicFiles;
 import org.posthouse.wire.ClockReport;
 import org.posthouse.wire.TrustedClock;
+import org.posthouse.wire.damage.DamageLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,8 +21,7 @@ import org.slf4j.LoggerFactory;
 /// for the next start.
 public final class ClockKeeper {
     /// Later releases may add words to the answer.
-    private static final Codec<ClockReport> REPORT =
-            Codec.text(report -> report.trusted() + " " + report.wall() + " " + report.witness(), ClockKeeper::parse);
+    private static final Codec<ClockReport> REPORT = Codec.text(ClockKeeper::format, ClockKeeper::parse);
 
     /// Asks a node for the time.
     public static final LinkCall<Void, ClockReport> TIME = LinkCall.of("clock", RequestCodec.NONE, REPORT)
@@ -33,11 +29,12 @@ public final class ClockKeeper {
             .mayRepeat()
             .within(Duration.ofSeconds(1));
 
-    /// Tells a node that its wall clock is right. It is a witness afterwards, unless its peers contradict that clock.
+    /// Tells a node that its wall clock is right. It is a witness afterwards, if most wall clocks agree with it.
     public static final LinkCall<Void, ClockReport> ACCEPT =
             LinkCall.of("clock-accept", RequestCodec.NONE, REPORT).from(LinkServices::nodesAndFullOperators);
 
     private static final String FILE = "clock";
+    private static final String RESUMED = "resumed";
     private static final Duration ASK_EVERY = Duration.ofSeconds(2);
     private static final Duration SAVE_EVERY = Duration.ofMinutes(1);
 
@@ -50,6 +47,7 @@ public final class ClockKeeper {
     private final TrustedClock clock;
     private final Path file;
     private volatile Supplier<List<Link>> nodes = List::of;
+    private volatile boolean votes;
 
     /// @param folder the process's own
     public ClockKeeper(TrustedClock clock, Path folder) {
@@ -60,10 +58,13 @@ public final class ClockKeeper {
     /// Sets the clock to where the last process left it. Call it before anything reads the clock.
     public void resume() {
         try {
-            clock.resume(Files.readString(file, US_ASCII));
+            ClockFile.read(file).ifPresentOrElse(clock::resume, () -> {
+                save();
+                DamageLog.repaired(file, "It was written anew from this machine's clock.");
+            });
         } catch (NoSuchFileException _) {
             save();
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IOException e) {
             LOG.warn(
                     "Cannot read the time of the last run from {}, going by this machine's clock: {}",
                     file,
@@ -71,8 +72,9 @@ public final class ClockKeeper {
         }
     }
 
-    /// Answers the peers and operators of a node.
+    /// Answers the peers and operators of a node. Only a process that answers has a vote.
     public void register(LinkServices services) {
+        votes = true;
         TIME.answeredBy((_, _) -> clock.report()).vital().register(services);
         ACCEPT.answeredBy((caller, _) -> accept(caller.peer())).register(services);
     }
@@ -88,13 +90,15 @@ public final class ClockKeeper {
     private void run() {
         long saved = System.nanoTime() - SAVE_EVERY.toNanos();
         boolean doubted = false;
+        boolean reported = false;
         for (long round = 0; ; round++) {
             compare(false);
             long ahead = clock.aheadMillis();
-            boolean changed = doubted != (ahead != 0);
+            boolean changed = doubted != clock.doubted() || reported != (ahead != 0);
             if (changed) {
-                doubted = !doubted;
-                log(ahead);
+                doubted = clock.doubted();
+                reported = ahead != 0;
+                log(doubted, ahead);
             }
             if (changed || System.nanoTime() - saved >= SAVE_EVERY.toNanos()) {
                 save();
@@ -104,9 +108,12 @@ public final class ClockKeeper {
         }
     }
 
-    private static void log(long aheadMillis) {
-        if (aheadMillis == 0) {
+    private static void log(boolean doubted, long aheadMillis) {
+        if (!doubted) {
             LOG.info("This machine's clock is trusted again.");
+        } else if (aheadMillis == 0) {
+            LOG.info("This machine was off. Expiry and schedules wait an hour for each day of that, or until"
+                    + " 'posthouse clock accept'.");
         } else {
             LOG.warn(
                     "This machine's clock is {} seconds {} the time that this process or its peers have counted."
@@ -126,12 +133,12 @@ public final class ClockKeeper {
                 LOG.debug("Failed to ask {} for the time, will retry: {}", node.peer(), e.getMessage());
             }
         }
-        clock.hear(answers, confirmed);
+        clock.hear(answers, votes, confirmed);
     }
 
     private synchronized void save() {
         try {
-            AtomicFiles.write(file, (clock.memory() + "\n").getBytes(US_ASCII), AtomicFiles.Sync.CONTENT);
+            ClockFile.write(file, clock.memory());
         } catch (IOException e) {
             LOG.warn("Failed to save the time in {}, will retry: {}", file, e.toString());
         }
@@ -144,10 +151,19 @@ public final class ClockKeeper {
         return clock.report();
     }
 
+    private static String format(ClockReport report) {
+        return report.trusted() + " " + report.wall() + " " + report.witness()
+                + (report.resumed() ? " " + RESUMED : "");
+    }
+
     private static ClockReport parse(String answer) throws IOException {
         String[] words = answer.split(" ", -1);
         try {
-            return new ClockReport(Long.parseLong(words[0]), Long.parseLong(words[1]), Boolean.parseBoolean(words[2]));
+            return new ClockReport(
+                    Long.parseLong(words[0]),
+                    Long.parseLong(words[1]),
+                    Boolean.parseBoolean(words[2]),
+                    List.of(words).contains(RESUMED));
         } catch (NumberFormatException | IndexOutOfBoundsException e) {
             throw new IOException("the node sent a malformed time", e);
         }

@@ -19,8 +19,13 @@ class ReleasedLinkCallsTest {
         Codec<ClockReport> codec = ClockKeeper.TIME.result();
         assertThat(List.of(ClockKeeper.TIME.name(), ClockKeeper.ACCEPT.name()))
                 .containsExactly("clock", "clock-accept");
-        assertThat(codec.encode(new ClockReport(1, 2, true))).asString(US_ASCII).isEqualTo("1 2 true");
-        assertThat(codec.decode("1 2 true more".getBytes(US_ASCII))).isEqualTo(new ClockReport(1, 2, true));
+        assertThat(codec.encode(new ClockReport(1, 2, true, false)))
+                .asString(US_ASCII)
+                .isEqualTo("1 2 true");
+        assertThat(codec.decode("1 2 true more".getBytes(US_ASCII))).isEqualTo(new ClockReport(1, 2, true, false));
+        ClockReport resumed = new ClockReport(1, 2, false, true);
+        assertThat(codec.encode(resumed)).asString(US_ASCII).startsWith("1 2 false ");
+        assertThat(codec.decode(codec.encode(resumed))).isEqualTo(resumed);
         assertThatThrownBy(() -> codec.decode("1".getBytes(US_ASCII))).isInstanceOf(IOException.class);
     }
 

@@ -103,7 +103,7 @@ class WrongClockTest {
         assertThatThrownBy(() -> link.call(LinkPair.opening(Renewal.CALL.name()), own, LinkPair.SOON))
                 .hasMessageContaining("in doubt");
 
-        jumped.hear(List.of(), true);
+        jumped.hear(List.of(), true, true);
         new Renewal(pair.node, ca, List::of, jumped).look();
         assertThat(validNow(server)).isTrue();
     }

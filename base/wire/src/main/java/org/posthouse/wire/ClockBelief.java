@@ -3,7 +3,9 @@ package org.posthouse.wire;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// What a process believes the time to be, and the rules by which that changes (docs/design/clock.md). It reads no
 /// clock itself. Times are milliseconds since 1970.
@@ -11,10 +13,11 @@ import java.util.Optional;
 /// @param trusted the time that the process goes by
 /// @param lasted for how many milliseconds the wall clock has been ahead of it, or if negative, behind
 /// @param unprovenFor for how many milliseconds more the time has only this machine's word; until then it is no witness
-/// @param outvoted whether the witnesses contradict the wall clock
-/// @param behind how far the earliest peer is behind `trusted`, while no majority of witnesses agrees
+/// @param resumed see [ClockReport#resumed]
+/// @param behind how far the earliest peer is behind `trusted`, while no time has a majority
 /// @param ahead how far the latest peer is ahead of it, in the same case
-record ClockBelief(long trusted, long lasted, long unprovenFor, boolean outvoted, long behind, long ahead) {
+record ClockBelief(
+        long trusted, long lasted, long unprovenFor, boolean resumed, Verdict verdict, long behind, long ahead) {
     /// Times that are this close agree.
     static final long TOLERANCE_MILLIS = Duration.ofMinutes(5).toMillis();
 
@@ -23,13 +26,25 @@ record ClockBelief(long trusted, long lasted, long unprovenFor, boolean outvoted
 
     private static final int SIZE_PER_PATIENCE = 24;
 
-    /// The belief of a process that has nothing but the wall clock to go by.
-    static ClockBelief first(long wall) {
-        return remembered(wall, 0, PATIENCE_MILLIS_MAX);
+    /// A longer gap between two runs is reported, so that a wrong date can be corrected before it is believed.
+    private static final long SHUTDOWN_MILLIS_MAX = Duration.ofDays(7).toMillis();
+
+    /// What the last round has made of a wall clock that differs from the trusted time.
+    enum Verdict {
+        OPEN,
+        /// The machine was probably just off. The wait applies all the same.
+        WAS_OFF,
+        /// A majority contradicts it.
+        OUTVOTED
     }
 
-    static ClockBelief remembered(long trusted, long lasted, long unprovenFor) {
-        return new ClockBelief(trusted, lasted, unprovenFor, false, 0, 0);
+    /// The belief of a process that has nothing but the wall clock to go by.
+    static ClockBelief first(long wall) {
+        return new ClockBelief(wall, 0, PATIENCE_MILLIS_MAX, false, Verdict.OPEN, 0, 0);
+    }
+
+    static ClockBelief remembered(long trusted, long lasted, long unprovenFor, long wall) {
+        return new ClockBelief(trusted, lasted, unprovenFor, !agree(trusted, wall), Verdict.OPEN, 0, 0);
     }
 
     static boolean agree(long one, long other) {
@@ -41,60 +56,92 @@ record ClockBelief(long trusted, long lasted, long unprovenFor, boolean outvoted
         long counted = trusted + elapsed;
         long unproven = Math.max(0, unprovenFor - elapsed);
         if (agree(counted, wall)) {
-            return new ClockBelief(wall, 0, unproven, false, behind, ahead);
+            return new ClockBelief(wall, 0, unproven, false, Verdict.OPEN, behind, ahead);
         }
         long lasting = wall > counted ? Math.max(0, lasted) + elapsed : Math.min(0, lasted) - elapsed;
-        return new ClockBelief(counted, lasting, unproven, outvoted, behind, ahead);
+        return new ClockBelief(counted, lasting, unproven, resumed, verdict, behind, ahead);
     }
 
     /// The belief after a round of asking the peers.
     ///
     /// @param peers the answers of the other nodes that were reached
-    /// @param confirmed whether an operator says that the wall clock is right, which spares the wait
-    ClockBelief hearing(long wall, List<ClockReport> peers, boolean confirmed) {
+    /// @param node false for a front end, which has no vote
+    /// @param confirmed whether an operator says that the wall clocks are right, which overrules wait and witnesses
+    ClockBelief hearing(long wall, List<ClockReport> peers, boolean node, boolean confirmed) {
+        List<ClockReport> all =
+                Stream.concat(Stream.of(report(wall)), peers.stream()).toList();
+        Optional<Long> decided = confirmed && report(wall).shownByMost(all)
+                ? Optional.of(wall)
+                : majority(node && unprovenFor == 0 ? all : peers);
+        if (decided.isEmpty()) {
+            return undecided(wall, peers, all);
+        }
+        return agree(decided.get(), wall)
+                ? new ClockBelief(wall, 0, 0, false, Verdict.OPEN, 0, 0)
+                : new ClockBelief(decided.get(), 0, 0, resumed, Verdict.OUTVOTED, 0, 0);
+    }
+
+    /// The time of a witness, if more than half of the voters bear it out. A voter does so by its wall clock, or else
+    /// by a count that no shutdown has interrupted.
+    private static Optional<Long> majority(List<ClockReport> voters) {
+        List<Long> witnessed = witnessed(voters);
         List<Long> votes = new ArrayList<>();
-        if (report(wall).witness()) {
-            votes.add(trusted);
-        }
-        peers.stream().filter(ClockReport::witness).forEach(peer -> votes.add(peer.trusted()));
-        Optional<Long> voted = majority(votes);
-        if (voted.isPresent()) {
-            boolean right = agree(voted.get(), wall);
-            return new ClockBelief(right ? wall : voted.get(), 0, 0, !right, 0, 0);
-        }
-        boolean waited =
-                Math.abs(lasted) >= Math.min(Math.abs(wall - trusted) / SIZE_PER_PATIENCE, PATIENCE_MILLIS_MAX);
-        boolean taken = agree(trusted, wall) || ((waited || confirmed) && mostShow(wall, peers));
-        long time = taken ? wall : trusted;
-        long earliest = time;
-        long latest = time;
-        boolean proven = false;
-        for (ClockReport peer : peers) {
-            if (agree(peer.trusted(), time)) {
-                proven = true;
-            } else {
-                earliest = Math.min(earliest, peer.trusted());
-                latest = Math.max(latest, peer.trusted());
+        for (ClockReport voter : voters) {
+            if (witnessed.stream().anyMatch(time -> agree(time, voter.wall()))) {
+                votes.add(voter.wall());
+            } else if (!voter.resumed()) {
+                votes.add(voter.trusted());
             }
         }
-        return new ClockBelief(
-                time, taken ? 0 : lasted, proven || confirmed ? 0 : unprovenFor, false, time - earliest, latest - time);
-    }
-
-    /// The median of the votes, if more than half of them agree with it.
-    private static Optional<Long> majority(List<Long> votes) {
-        return votes.stream()
+        List<Long> elected = witnessed.stream()
+                .filter(time ->
+                        2 * votes.stream().filter(vote -> agree(vote, time)).count() > voters.size())
                 .sorted()
-                .skip(votes.size() / 2)
-                .findFirst()
-                .filter(median ->
-                        2 * votes.stream().filter(vote -> agree(vote, median)).count() > votes.size());
+                .toList();
+        return elected.stream().skip(elected.size() / 2).findFirst();
     }
 
-    /// Whether more than half of the wall clocks, this one included, show this time.
-    private static boolean mostShow(long wall, List<ClockReport> peers) {
-        long same = 1 + peers.stream().filter(peer -> agree(peer.wall(), wall)).count();
-        return 2 * same > 1 + peers.size();
+    private static List<Long> witnessed(List<ClockReport> reports) {
+        return reports.stream()
+                .filter(ClockReport::witness)
+                .map(ClockReport::trusted)
+                .toList();
+    }
+
+    /// A witness without a majority overrules nobody, but keeps a jump from being believed unless an operator says so.
+    private ClockBelief undecided(long wall, List<ClockReport> peers, List<ClockReport> all) {
+        ClockReport own = report(wall);
+        boolean contradicted = witnessed(peers).stream().anyMatch(time -> !agree(time, wall));
+        boolean waited =
+                Math.abs(lasted) >= Math.min(Math.abs(wall - trusted) / SIZE_PER_PATIENCE, PATIENCE_MILLIS_MAX);
+        boolean taken = agree(trusted, wall) || (waited && !contradicted && own.shownByMost(all));
+        long time = taken ? wall : trusted;
+        LongSummaryStatistics others = new LongSummaryStatistics();
+        others.accept(time);
+        for (ClockReport peer : peers) {
+            if (!agree(peer.trusted(), time) && (peer.witness() || !own.witness())) {
+                others.accept(peer.trusted());
+            }
+            if (peer.resumed() && peer.wall() - wall > TOLERANCE_MILLIS && peer.shownByMost(all)) {
+                others.accept(Math.max(time, peer.wall())); // This clock may have stood still while all were off.
+            }
+        }
+        boolean proven = !contradicted && peers.stream().anyMatch(peer -> agree(peer.trusted(), time));
+        // A witness that contradicts most clocks reports itself.
+        boolean wasOff = resumed
+                && wall > time
+                && own.shownByMost(all)
+                && (contradicted
+                        ? witnessed(peers).stream().allMatch(other -> other < wall)
+                        : wall - time <= SHUTDOWN_MILLIS_MAX);
+        return new ClockBelief(
+                time,
+                taken ? 0 : lasted,
+                proven ? 0 : unprovenFor,
+                resumed && !taken,
+                wasOff ? Verdict.WAS_OFF : Verdict.OPEN,
+                time - others.getMin(),
+                others.getMax() - time);
     }
 
     long earliest(long wall) {
@@ -102,7 +149,7 @@ record ClockBelief(long trusted, long lasted, long unprovenFor, boolean outvoted
     }
 
     long latest(long wall) {
-        return outvoted ? trusted : Math.max(wall, trusted + ahead);
+        return verdict == Verdict.OUTVOTED ? trusted : Math.max(wall, trusted + ahead);
     }
 
     long aheadMillis(long wall) {
@@ -113,6 +160,6 @@ record ClockBelief(long trusted, long lasted, long unprovenFor, boolean outvoted
     }
 
     ClockReport report(long wall) {
-        return new ClockReport(trusted, wall, unprovenFor == 0 && agree(trusted, wall));
+        return new ClockReport(trusted, wall, unprovenFor == 0 && agree(trusted, wall), resumed);
     }
 }

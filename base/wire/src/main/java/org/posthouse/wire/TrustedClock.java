@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 
 /// The time of day, guarded against a wall clock that is wrong (docs/design/clock.md). It counts on with the monotonic
-/// clock, and takes a jump of the wall clock only when a peer that saw no jump bears it out, or when it has lasted.
+/// clock, and takes a jump of the wall clock only when the other nodes bear it out, or when it has lasted.
 ///
 /// It has three readings, which are all the wall clock's while nothing contradicts that:
 ///
@@ -120,13 +120,15 @@ public final class TrustedClock implements InstantSource {
 
     /// Whether the wall clock is contradicted: by the monotonic clock, by the last run, or by peers.
     public boolean doubted() {
-        return aheadMillis() != 0;
+        Look look = look(last.get());
+        return look.belief.aheadMillis(look.wall) != 0;
     }
 
-    /// How far the wall clock is ahead of what contradicts it, or if negative, behind; 0 if nothing does.
+    /// How far the wall clock is ahead of what contradicts it, or if negative, behind. It is 0 if nothing does, or
+    /// if a shutdown explains the difference.
     public long aheadMillis() {
         Look look = look(last.get());
-        return look.belief.aheadMillis(look.wall);
+        return look.belief.verdict() == ClockBelief.Verdict.WAS_OFF ? 0 : look.belief.aheadMillis(look.wall);
     }
 
     /// What to tell peers.
@@ -137,11 +139,12 @@ public final class TrustedClock implements InstantSource {
 
     /// Takes in what the other nodes have just said, and believes a jump that they bear out or that has lasted.
     ///
+    /// @param node false for a front end, which has no vote
     /// @param confirmed whether an operator says that the wall clock is right
-    public void hear(List<ClockReport> peers, boolean confirmed) {
+    public void hear(List<ClockReport> peers, boolean node, boolean confirmed) {
         last.updateAndGet(before -> {
             Look look = look(before);
-            return new Look(look.belief.hearing(look.wall, peers, confirmed), look.wall, look.monotonic);
+            return new Look(look.belief.hearing(look.wall, peers, node, confirmed), look.wall, look.monotonic);
         });
     }
 
@@ -159,9 +162,10 @@ public final class TrustedClock implements InstantSource {
         if (words.length < 3) {
             throw new IllegalArgumentException("expected three numbers");
         }
-        ClockBelief belief =
-                ClockBelief.remembered(Long.parseLong(words[0]), Long.parseLong(words[1]), Long.parseLong(words[2]));
-        last.set(new Look(belief, wall.getAsLong(), monotonic.getAsLong()));
+        long now = wall.getAsLong();
+        ClockBelief belief = ClockBelief.remembered(
+                Long.parseLong(words[0]), Long.parseLong(words[1]), Long.parseLong(words[2]), now);
+        last.set(new Look(belief, now, monotonic.getAsLong()));
     }
 
     private Look look(Look before) {

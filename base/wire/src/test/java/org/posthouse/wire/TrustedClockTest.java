@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TrustedClockTest {
     private static final long MINUTE = Duration.ofMinutes(1).toMillis();
@@ -23,6 +25,7 @@ class TrustedClockTest {
     private final class Machine {
         long error;
         long ticks;
+        boolean node = true;
         String file;
         TrustedClock clock;
 
@@ -44,9 +47,10 @@ class TrustedClockTest {
         void ask(boolean confirmed) {
             clock.hear(
                     running.stream()
-                            .filter(other -> other != this)
+                            .filter(other -> other != this && other.node)
                             .map(other -> other.clock.report())
                             .toList(),
+                    node,
                     confirmed);
         }
 
@@ -109,13 +113,73 @@ class TrustedClockTest {
     }
 
     @Test
-    void aJumpThatAWitnessContradictsIsNeverTaken() {
+    void aJumpThatAWitnessContradictsIsTakenOnlyOnAnOperatorsWord() {
         List<Machine> all = cluster(3);
         all.get(0).error = MONTH;
         all.get(1).error = MONTH;
         pass(3 * DAY);
-        all.get(0).ask(true);
         all.forEach(machine -> machine.reads(0, 0, 0));
+        assertThat(reported(all)).containsExactly(MONTH, MONTH, 0L);
+        all.get(0).ask(true);
+        pass(MINUTE);
+        assertThat(all).allMatch(machine -> machine.clock.millis() == truth + MONTH);
+    }
+
+    private static List<Long> reported(List<Machine> machines) {
+        return machines.stream().map(machine -> machine.clock.aheadMillis()).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0123, 2", "3012, 2", "1230, 2", "1023, 40"})
+    void aClockThatStoodStillWhileAllWereOffOverrulesNobody(String order, int days) {
+        List<Machine> all = cluster(4);
+        all.getLast().node = false;
+        all.forEach(Machine::stop);
+        long off = days * DAY;
+        truth += off;
+        order.chars().forEach(digit -> {
+            all.get(digit - '0').boot(digit == '0' ? -off : 0);
+            running.forEach(machine -> machine.ask(false));
+        });
+        pass(2 * DAY);
+        all.forEach(machine -> machine.reads(-off, -off, 0));
+        assertThat(reported(all)).containsExactly(-off, 0L, 0L, 0L);
+
+        for (Machine node : all.subList(0, 3)) {
+            node.ask(true);
+            pass(MINUTE);
+        }
+        all.forEach(machine -> machine.reads(machine.error, 0, 0));
+        assertThat(reported(all)).containsExactly(-off, 0L, 0L, 0L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-PT36M, true", "P8D, true", "PT36M, false", "PT14H, false", "P7D, false"})
+    void anOrdinaryShutdownIsWaitedOutButNotReported(Duration gap, boolean reported) {
+        List<Machine> both = cluster(2);
+        both.getLast().node = false;
+        both.forEach(Machine::stop);
+        both.forEach(machine -> machine.boot(gap.toMillis()));
+        pass(MINUTE);
+        assertThat(both).allMatch(machine -> machine.clock.doubted() && machine.clock.millis() == truth);
+        assertThat(reported(both)).containsOnly(reported ? gap.toMillis() : 0);
+        pass(DAY);
+        both.forEach(machine -> machine.error += HOUR);
+        pass(MINUTE);
+        assertThat(reported(both)).containsOnly(HOUR);
+    }
+
+    @Test
+    void oneOfTwoThatBootsWithAWrongDateIsNamedAndNeverBelieved() {
+        List<Machine> both = cluster(2);
+        both.getLast().stop();
+        pass(HOUR);
+        both.getLast().boot(DAY);
+        pass(2 * DAY);
+        both.getLast().ask(true);
+        both.getFirst().reads(0, 0, 0);
+        both.getLast().reads(-HOUR, -HOUR, DAY);
+        assertThat(reported(both)).containsExactly(0L, DAY + HOUR);
     }
 
     @Test

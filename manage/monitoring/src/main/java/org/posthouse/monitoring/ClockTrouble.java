@@ -32,8 +32,9 @@ final class ClockTrouble {
                 0,
                 "Mail flows. Nothing is deleted, bounced or sent early by that clock. If it is right, scheduled mail"
                         + " and backups are late.",
-                "Check 'date' there, and correct it. If it is right, as after a long shutdown: 'posthouse clock"
-                        + " accept'. A jump that no node contradicts is accepted by itself within a day."));
+                "Check 'date' there, and correct it. If most nodes' clocks are right, as after a long shutdown:"
+                        + " 'posthouse clock accept'. A jump that no node contradicts is accepted by itself within a"
+                        + " day."));
     }
 
     private static String error(long aheadMillis) {

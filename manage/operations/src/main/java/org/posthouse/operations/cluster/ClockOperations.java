@@ -7,9 +7,12 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.posthouse.cluster.Node;
 import org.posthouse.link.ClockKeeper;
 import org.posthouse.link.UnknownKindException;
+import org.posthouse.link.call.LinkCall;
 import org.posthouse.operations.Done;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.Op;
@@ -32,30 +35,51 @@ public final class ClockOperations {
     record Accept() implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
-            List<String> contradicted = new ArrayList<>();
-            long time = 0;
-            for (Node node : call.image().nodes().values()) {
-                if (!node.up()) {
-                    continue; // The others confirm its clock when it returns.
-                }
-                ClockReport report = accept(call, node.name());
-                if (report.witness()) {
-                    time = report.trusted();
-                } else {
-                    contradicted.add(node.name());
-                }
-            }
-            if (!contradicted.isEmpty()) {
-                throw Failures.refused("the other nodes contradict the clock of " + String.join(", ", contradicted)
-                        + "; set the clocks so that they agree");
-            }
-            return new Done("the cluster goes by its machines' clocks: it is " + Reports.utc(time));
+            Map<String, ClockReport> before = askAll(call, ClockKeeper.TIME);
+            Map<String, ClockReport> after = askAll(call, ClockKeeper.ACCEPT);
+            return new Done(outcome(before, after));
         }
     }
 
-    private static ClockReport accept(Invocation call, String node) throws IOException {
+    /// Clocks that stay contradicted are a refusal only if no other was accepted.
+    static String outcome(Map<String, ClockReport> before, Map<String, ClockReport> after) throws IOException {
+        List<String> contradicted = new ArrayList<>();
+        boolean accepted = false;
+        long time = 0;
+        for (var node : after.entrySet()) {
+            ClockReport report = node.getValue();
+            if (report.witness() && report.shownByMost(List.copyOf(after.values()))) {
+                time = report.trusted();
+                accepted |= !before.getOrDefault(node.getKey(), report).witness();
+            } else {
+                contradicted.add(node.getKey());
+            }
+        }
+        String wrong = "the other nodes contradict the clock of " + String.join(", ", contradicted)
+                + "; set the clocks so that they agree";
+        if (!contradicted.isEmpty() && !accepted) {
+            throw Failures.refused(wrong);
+        }
+        return "the cluster goes by its machines' clocks: it is " + Reports.utc(time)
+                + (contradicted.isEmpty() ? "" : "; " + wrong);
+    }
+
+    /// Leaves out a node that is down: the others confirm its clock when it returns.
+    private static Map<String, ClockReport> askAll(Invocation call, LinkCall<Void, ClockReport> question)
+            throws IOException {
+        Map<String, ClockReport> answers = new TreeMap<>();
+        for (Node node : call.image().nodes().values()) {
+            if (node.up()) {
+                answers.put(node.name(), ask(call, question, node.name()));
+            }
+        }
+        return answers;
+    }
+
+    private static ClockReport ask(Invocation call, LinkCall<Void, ClockReport> question, String node)
+            throws IOException {
         try {
-            return ClockKeeper.ACCEPT.ask(call.control().own(node), null);
+            return question.ask(call.control().own(node), null);
         } catch (UnknownKindException _) {
             throw Failures.refused(node + " has an earlier release, which believes any clock; upgrade it first");
         } catch (IOException e) {
