@@ -18,7 +18,12 @@ import org.slf4j.LoggerFactory;
 
 /// Finds a replica that has forked from the others although no [RollbackWatch] has said so: the rollback was shorter
 /// than the pause between two greetings, or the rolled-back node is away.
-record Forks(Ancestries ancestries, OutvotedMail outvoted, NodeMemory remembered, Supplier<ClusterImage> image) {
+record Forks(
+        Ancestries ancestries,
+        OutvotedMail outvoted,
+        ForkSettlement moves,
+        NodeMemory remembered,
+        Supplier<ClusterImage> image) {
     private static final Logger LOG = LoggerFactory.getLogger(Forks.class);
 
     /// Keeps a replica that a copy from the leader would overwrite, if it may have entries that the leader never had.
@@ -65,6 +70,7 @@ record Forks(Ancestries ancestries, OutvotedMail outvoted, NodeMemory remembered
                 forked,
                 groups);
         if (server.member().equals(member)) {
+            moves.request();
             remembered.discard(groups, NodeMemory.Discard.OUTVOTED, false);
         }
         return true;

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.node.ReplicaView;
 import org.posthouse.cluster.recovery.MailCopy;
@@ -48,9 +49,18 @@ record MailCopies(HostedServers servers, Supplier<ClusterImage> image) {
                         .isPresent();
     }
 
+    /// All that has ever moved from or to a store.
+    static Stream<Scope> scopes(StoreSource store) {
+        return StoredCopy.scopes(store).stream().map(scope -> new Scope(scope.owner(), scope.folder()));
+    }
+
+    static MoveScope stored(Scope scope) {
+        return new MoveScope(scope.owner(), scope.folder());
+    }
+
     static List<MailCopy> read(StoreSource store, List<Scope> scopes) {
         return scopes.stream()
-                .map(scope -> shown(StoredCopy.read(store, new MoveScope(scope.owner(), scope.folder()))))
+                .map(scope -> shown(StoredCopy.read(store, stored(scope))))
                 .toList();
     }
 

@@ -25,7 +25,8 @@ final class OutdatedCopies {
             return;
         }
         for (CopyRepair repair : CopyRepair.all(now)) {
-            if (repair.group().equals(group) && repair.kind() == CopyRepair.Kind.DELETE) {
+            if (repair.group().equals(group)
+                    && (repair.kind() == CopyRepair.Kind.DELETE || repair.kind() == CopyRepair.Kind.MERGE)) {
                 StoredCopy.freeze(
                         store,
                         new MoveScope(repair.scope().owner(), repair.scope().folder()),

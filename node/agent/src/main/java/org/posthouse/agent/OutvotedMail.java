@@ -5,11 +5,17 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.posthouse.cluster.recovery.MailCopy;
 import org.posthouse.mailstore.Gate;
+import org.posthouse.mailstore.MoveScope;
 import org.posthouse.mailstore.StorageGroup;
+import org.posthouse.mailstore.StoreSource;
 import org.posthouse.mailstore.index.Meta;
 import org.posthouse.mailstore.index.StoreMemory;
 import org.posthouse.mailstore.salvage.Ancestry;
@@ -43,6 +49,7 @@ final class OutvotedMail implements AutoCloseable {
     private final SalvageHomes homes;
     private final Path setAside;
     private final NudgedLoop loop = new NudgedLoop("outvoted-mail", ROUND_MILLIS, this::round);
+    private final Set<Path> settling = new HashSet<>(); // replicas for which a settlement was requested
     private volatile List<RollbackReport.Outvoted> report = List.of();
     private volatile List<String> unappliedLogs = List.of();
     private volatile String failure = "";
@@ -223,7 +230,17 @@ final class OutvotedMail implements AutoCloseable {
             if (fork.isEmpty()) {
                 return false;
             }
-            Salvage.Result result = new Salvage(replica, fork.get(), homes.of(name), folder).run();
+            Map<MailCopy.Scope, MailCopy> lost = homes.lostMoves(name, StoreSource.of(replica));
+            if (!lost.isEmpty() && !settling.contains(folder)) {
+                homes.settlement().request();
+                settling.add(folder);
+            }
+            Salvage.Homes now = homes.of(name, homes.settledFolders(StoreSource.of(replica), lost));
+            List<MoveScope> whole = lost.keySet().stream()
+                    .filter(scope -> lost.get(scope).holdsMail())
+                    .map(MailCopies::stored)
+                    .toList();
+            Salvage.Result result = new Salvage(replica, fork.get(), now, folder).run(whole);
             AtomicFiles.write(folder.resolve(RESULT), Json.bytes(result));
             LOG.warn(
                     "{}: {} messages that only the outvoted replica had were delivered again; {} are kept in {}",
@@ -233,6 +250,24 @@ final class OutvotedMail implements AutoCloseable {
                     folder);
             return true;
         }
+    }
+
+    /// Delivers what only these copies in an open store have ([Salvage#merge]). Messages that are refused are kept and
+    /// reported like those of an outvoted replica.
+    ///
+    /// @param into the storage group whose copy stays
+    void merge(String name, StorageGroup store, Map<MoveScope, String> into, long attempt) throws IOException {
+        Path folder = setAside.resolve(name + INFIX + "move-" + attempt);
+        Salvage.Result result = Salvage.merge(store, List.copyOf(into.keySet()), homes.of(name, into), folder);
+        if (result.kept() > 0) {
+            AtomicFiles.write(folder.resolve(RESULT), Json.bytes(result));
+            Durable.syncFolder(setAside);
+        }
+        LOG.warn(
+                "{}: a rollback left second copies of {} moved users or folders; {} of their messages were passed on",
+                name,
+                into.size(),
+                result.delivered());
     }
 
     @Override

@@ -23,7 +23,6 @@ import org.posthouse.cluster.recovery.MoveSettlement;
 import org.posthouse.cluster.recovery.RecoveredGroups;
 import org.posthouse.cluster.recovery.SiteSwitch;
 import org.posthouse.cluster.recovery.UnsettledMail;
-import org.posthouse.link.Link;
 import org.posthouse.link.LinkServices;
 import org.posthouse.link.Links;
 import org.posthouse.mailstore.LostHistory;
@@ -41,7 +40,6 @@ import org.slf4j.LoggerFactory;
 final class RecoveredMail {
     private static final Logger LOG = LoggerFactory.getLogger(RecoveredMail.class);
     private static final Duration WITHIN = Duration.ofSeconds(10);
-    private static final int SCOPES_AT_ONCE = 20;
 
     /// After so many tries, the virtual servers that do not answer are left out.
     private static final int TRIES_FOR_ALL = 20;
@@ -51,7 +49,7 @@ final class RecoveredMail {
 
     private final HostedServers servers;
     private final ClusterMember cluster;
-    private final Links links;
+    private final MoveInquiry inquiry;
     private final MailCopies copies;
     private final AtomicBoolean busy = new AtomicBoolean();
     private int tries; // while busy
@@ -59,8 +57,8 @@ final class RecoveredMail {
     RecoveredMail(HostedServers servers, ClusterMember cluster, Links links, LinkServices services) {
         this.servers = servers;
         this.cluster = cluster;
-        this.links = links;
         this.copies = new MailCopies(servers, cluster::image);
+        this.inquiry = new MoveInquiry(copies, links);
         MailCopyCall.CALL.answeredBy((_, question) -> copies.answer(question)).register(services);
     }
 
@@ -114,12 +112,12 @@ final class RecoveredMail {
         tries++;
         MoveSettlement settlement = new MoveSettlement(image);
         Set<Scope> scopes = new LinkedHashSet<>(settlement.recorded().toList());
-        led.values().forEach(store -> StoredCopy.scopes(store)
-                .forEach(scope -> scopes.add(new Scope(scope.owner(), scope.folder()))));
+        led.values().forEach(store -> MailCopies.scopes(store).forEach(scopes::add));
         List<VirtualServer> asked = new ArrayList<>(image.virtualServers().values());
         asked.removeIf(server -> isLeftOut(image, server.name()));
-        for (List<Scope> some :
-                scopes.stream().gather(Gatherers.windowFixed(SCOPES_AT_ONCE)).toList()) {
+        for (List<Scope> some : scopes.stream()
+                .gather(Gatherers.windowFixed(MoveInquiry.SCOPES_AT_ONCE))
+                .toList()) {
             SortedMap<String, List<MailCopy>> answers = askAll(image, asked, some);
             for (int at = 0; at < some.size(); at++) {
                 SortedMap<String, MailCopy> found = new TreeMap<>();
@@ -159,42 +157,16 @@ final class RecoveredMail {
         SortedMap<String, List<MailCopy>> answers = new TreeMap<>();
         for (VirtualServer server : List.copyOf(asked)) {
             try {
-                ask(server, scopes).ifPresent(answer -> answers.put(server.name(), answer));
+                inquiry.copies(server, scopes).ifPresent(answer -> answers.put(server.name(), answer));
             } catch (IOException e) {
                 if (tries < TRIES_FOR_ALL || SiteSwitch.awaits(image, server.name())) {
-                    throw new IOException(server.name() + " does not answer: " + e.getMessage(), e);
+                    throw e;
                 }
-                LOG.warn("{} does not answer, so its moves are not settled: {}", server.name(), e.getMessage());
+                LOG.warn("The moves of {} are not settled: {}", server.name(), e.getMessage());
                 asked.remove(server);
             }
         }
         return answers;
-    }
-
-    /// @return empty if no replica of it is left
-    private Optional<List<MailCopy>> ask(VirtualServer server, List<Scope> scopes) throws IOException {
-        Optional<StoreSource> here = copies.led(server.name());
-        if (here.isPresent()) {
-            return Optional.of(MailCopies.read(here.get(), scopes));
-        }
-        List<String> nodes = server.shared().isPresent()
-                ? List.of(server.permission().owner())
-                : server.replicas().votingNodes();
-        IOException failure = null;
-        for (String node : nodes) {
-            try {
-                Link link = links.link("node:" + node).orElseThrow(() -> new IOException("no link to " + node));
-                return Optional.of(MailCopyCall.CALL
-                        .ask(link, new MailCopyCall.Question(server.name(), scopes, true))
-                        .copies());
-            } catch (IOException e) {
-                failure = e;
-            }
-        }
-        if (failure != null) {
-            throw failure;
-        }
-        return Optional.empty();
     }
 
     private void repair(ClusterImage image, String group) throws IOException {
@@ -206,12 +178,14 @@ final class RecoveredMail {
             LostHistory.skipAhead(store.orElseThrow(), LOST_IN_TARGET);
         }
         for (CopyRepair repair : due) {
-            MoveScope scope =
-                    new MoveScope(repair.scope().owner(), repair.scope().folder());
+            MoveScope scope = MailCopies.stored(repair.scope());
             try {
                 switch (repair.kind()) {
                     case SERVE, SKIP_AND_SERVE -> StoredCopy.serve(store.orElseThrow(), scope, repair.attempt());
                     case DELETE -> StoredCopy.delete(store.orElseThrow(), scope, repair.attempt());
+                    case MERGE -> {
+                        continue; // ForkedMail does that.
+                    }
                 }
                 require(UpdateRegistry.of("", repair.done(image)));
             } catch (StoreException e) {

@@ -53,6 +53,7 @@ final class RollbackWatch implements LinkListener, PeerGate, AutoCloseable {
 
     private final NodeSettings settings;
     private final NodeMemory remembered;
+    private final ForkSettlement moves;
     private final Links links;
     private final Supplier<List<GroupMember>> members;
     private final Path file;
@@ -68,10 +69,16 @@ final class RollbackWatch implements LinkListener, PeerGate, AutoCloseable {
     private record Clone(String address, long heardAt) {}
 
     /// @param members the replicas that are open here
-    RollbackWatch(NodeSettings settings, NodeMemory remembered, Links links, Supplier<List<GroupMember>> members)
+    RollbackWatch(
+            NodeSettings settings,
+            NodeMemory remembered,
+            ForkSettlement moves,
+            Links links,
+            Supplier<List<GroupMember>> members)
             throws IOException {
         this.settings = settings;
         this.remembered = remembered;
+        this.moves = moves;
         this.links = links;
         this.members = members;
         this.file = settings.folder().resolve("agent").resolve("runs.json");
@@ -273,6 +280,9 @@ final class RollbackWatch implements LinkListener, PeerGate, AutoCloseable {
         SortedSet<String> held = new TreeSet<>(remembered.held().keySet());
         held.add(ClusterImage.CLUSTER_GROUP);
         SortedSet<String> discarded = verdict.discards(held);
+        if (!verdict.wipes()) {
+            moves.request();
+        }
         switch (verdict) {
             case RollbackMachine.RolledBack(String peer, SortedSet<String> forked) -> {
                 remembered.discard(discarded, NodeMemory.Discard.ROLLED_BACK, verdict.wipes());

@@ -10,12 +10,14 @@ import org.posthouse.mailstore.index.StoreMemory;
 import org.posthouse.replication.GroupMember;
 
 /// Wires what a node does about rolled-back disks and clones (docs/design/rollbacks.md): [RollbackWatch] and [Forks]
-/// find the replicas that cannot be trusted, and [OutvotedMail] saves the mail that only those have.
+/// find the replicas that cannot be trusted, and [OutvotedMail] saves the mail that only those have. [ForkedMail]
+/// repairs the moves that a fork has cut through.
 final class Rollbacks implements AutoCloseable {
     private final NodeMemory remembered;
     private final Ancestries ancestries;
     private final SalvageHomes homes;
     private final OutvotedMail outvoted;
+    private final ForkedMail forked;
     private final Forks forks;
     private final RollbackWatch watch;
 
@@ -32,11 +34,16 @@ final class Rollbacks implements AutoCloseable {
         ancestries = new Ancestries(settings.clusterId().toString(), links, name -> servers.get()
                 .known(name)
                 .flatMap(HostedServer::group));
+        Supplier<MoveInquiry> inquiry =
+                () -> new MoveInquiry(new MailCopies(servers.get(), cluster.get()::image), links);
+        ForkSettlement moves = new ForkSettlement(settings.folder().resolve("agent"), cluster, inquiry);
         homes = new SalvageHomes(
-                cluster, ancestries, name -> servers.get().known(name).flatMap(HostedServer::owned));
+                cluster, ancestries, name -> servers.get().known(name).flatMap(HostedServer::owned), moves, inquiry);
         outvoted = new OutvotedMail(settings, memory, homes);
-        forks = new Forks(ancestries, outvoted, remembered, () -> cluster.get().image());
-        watch = new RollbackWatch(settings, remembered, links, () -> members(cluster.get(), servers.get()));
+        forked = new ForkedMail(homes, outvoted);
+        forks = new Forks(
+                ancestries, outvoted, moves, remembered, () -> cluster.get().image());
+        watch = new RollbackWatch(settings, remembered, moves, links, () -> members(cluster.get(), servers.get()));
         links.listen(watch);
     }
 
@@ -50,11 +57,15 @@ final class Rollbacks implements AutoCloseable {
         watch.offer().register(services);
         ancestries.offer().register(services);
         homes.offer().register(services);
+        MoveInquiry.CALL
+                .answeredBy((_, page) -> homes.inquiry().get().answer(page))
+                .register(services);
     }
 
     void start() {
         watch.start();
         outvoted.start();
+        forked.start();
     }
 
     RollbackWatch watch() {
@@ -77,6 +88,7 @@ final class Rollbacks implements AutoCloseable {
     @Override
     public void close() {
         watch.close();
+        forked.close();
         outvoted.close();
     }
 }

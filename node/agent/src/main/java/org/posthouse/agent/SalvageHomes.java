@@ -2,13 +2,22 @@ package org.posthouse.agent;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Gatherers;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.VirtualServer;
+import org.posthouse.cluster.recovery.CopyRepair;
+import org.posthouse.cluster.recovery.MailCopy;
 import org.posthouse.link.Link;
 import org.posthouse.link.call.Codec;
 import org.posthouse.link.call.LinkCall;
@@ -16,9 +25,12 @@ import org.posthouse.link.call.Offer;
 import org.posthouse.link.call.RequestCodec;
 import org.posthouse.mailstore.HeldMail;
 import org.posthouse.mailstore.Mailbox;
+import org.posthouse.mailstore.MoveScope;
 import org.posthouse.mailstore.StoreRuntime;
 import org.posthouse.mailstore.StoreService;
+import org.posthouse.mailstore.StoreSource;
 import org.posthouse.mailstore.UserMail;
+import org.posthouse.mailstore.move.StoredCopy;
 import org.posthouse.mailstore.remote.StoreAnswers;
 import org.posthouse.mailstore.salvage.Ancestry;
 import org.posthouse.mailstore.salvage.Salvage;
@@ -28,7 +40,11 @@ import org.posthouse.mailstore.salvage.Salvage;
 ///
 /// @param owned the mail of a virtual server, while this node owns it
 record SalvageHomes(
-        Supplier<ClusterMember> cluster, Ancestries ancestries, Function<String, Optional<StoreService>> owned) {
+        Supplier<ClusterMember> cluster,
+        Ancestries ancestries,
+        Function<String, Optional<StoreService>> owned,
+        ForkSettlement settlement,
+        Supplier<MoveInquiry> inquiry) {
     private static final Duration IMAGE_WITHIN = Duration.ofSeconds(2);
 
     static final LinkCall<Parcel, byte[]> CALL = LinkCall.of(
@@ -68,20 +84,69 @@ record SalvageHomes(
                 .node();
     }
 
+    /// What an outvoted replica has of the moves that its group now has at another step.
+    Map<MailCopy.Scope, MailCopy> lostMoves(String group, StoreSource outvoted) throws IOException {
+        VirtualServer server = cluster.get().image().virtualServers().get(group);
+        Map<MailCopy.Scope, MailCopy> lost = new LinkedHashMap<>();
+        for (var some : MailCopies.scopes(outvoted)
+                .gather(Gatherers.windowFixed(MoveInquiry.SCOPES_AT_ONCE))
+                .toList()) {
+            List<MailCopy> own = MailCopies.read(outvoted, some);
+            List<MailCopy> present = inquiry.get().copies(server, some).orElseThrow(() -> offline(group));
+            for (int at = 0; at < some.size(); at++) {
+                if (own.get(at).attempt() != present.get(at).attempt()
+                        || own.get(at).state() != present.get(at).state()) {
+                    lost.put(some.get(at), own.get(at));
+                }
+            }
+        }
+        return lost;
+    }
+
+    /// Where an outvoted replica's moved folders are now. Namesakes have other mailbox numbers.
+    ///
+    /// @throws IOException until its [#lostMoves] are settled
+    Map<MoveScope, String> settledFolders(StoreSource outvoted, Map<MailCopy.Scope, MailCopy> lost) throws IOException {
+        boolean pending = !lost.isEmpty() && settlement.pending();
+        ClusterImage image = cluster.get().image();
+        if (pending || CopyRepair.all(image).stream().map(CopyRepair::scope).anyMatch(lost::containsKey)) {
+            throw new IOException("its moves are not settled yet; that needs all virtual servers");
+        }
+        Map<MoveScope, Set<Long>> numbers = StoredCopy.hiddenFolders(outvoted);
+        lost.keySet().stream().filter(scope -> !scope.folder().isEmpty()).forEach(scope -> numbers.computeIfAbsent(
+                        MailCopies.stored(scope), _ -> new HashSet<>())
+                .addAll(lost.get(scope).modSeqs().keySet()));
+        Map<MoveScope, String> places = new HashMap<>();
+        for (MoveScope folder : numbers.keySet()) {
+            var scope = new MailCopy.Scope(folder.owner(), folder.folder());
+            inquiry.get().everywhere(image, List.of(scope)).get(scope).entrySet().stream()
+                    .filter(copy ->
+                            !Collections.disjoint(copy.getValue().modSeqs().keySet(), numbers.get(folder)))
+                    .max(Comparator.comparing(copy -> copy.getValue().state()))
+                    .ifPresent(copy -> places.put(folder, copy.getKey()));
+        }
+        return places;
+    }
+
     /// The homes of the accounts that were in one virtual server.
-    Salvage.Homes of(String group) throws IOException {
+    ///
+    /// @param moved the storage groups of folders and removed users that have left it
+    Salvage.Homes of(String group, Map<MoveScope, String> moved) throws IOException {
         Map<String, String> servers = new HashMap<>(Map.of(Mailbox.SHARED, group, Mailbox.PUBLIC, group));
+        moved.keySet().stream().filter(MoveScope::isUser).forEach(user -> user.owners()
+                .forEach(owner -> servers.put(owner, moved.get(user))));
         cluster.get().linearizable(IMAGE_WITHIN).directory().users().values().forEach(user -> {
             servers.put(user.storedAs(), user.virtualServer());
             servers.put(HeldMail.account(user.storedAs()), user.virtualServer());
         });
-        return account -> Optional.ofNullable(servers.get(account))
+        return account -> Optional.ofNullable(
+                        account.isUser() ? servers.get(account.owner()) : moved.getOrDefault(account, group))
                 .map(server -> new Salvage.Home(
                         server,
                         new UserMail(
                                 request -> send(server, request),
-                                account,
-                                account,
+                                account.owner(),
+                                account.owner(),
                                 CALL.timeout(),
                                 StoreRuntime.system())));
     }

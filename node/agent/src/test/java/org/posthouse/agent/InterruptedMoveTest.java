@@ -280,6 +280,7 @@ class InterruptedMoveTest {
         for (CopyRepair repair : CopyRepair.all(image)) {
             switch (repair.kind()) {
                 case SERVE, SKIP_AND_SERVE -> StoredCopy.serve(both.get(repair.group()).mail, moved, repair.attempt());
+                case MERGE -> throw new AssertionError(what + ": a recovery merges nothing");
                 case DELETE -> StoredCopy.delete(both.get(repair.group()).mail, moved, repair.attempt());
             }
         }

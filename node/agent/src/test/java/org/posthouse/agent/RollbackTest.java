@@ -15,14 +15,16 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.posthouse.cluster.moves.MoveSteps;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
+import org.posthouse.mailstore.MoveScope;
 import org.posthouse.mailstore.index.StoreMemory;
 import org.posthouse.mailstore.salvage.Salvage;
 import org.posthouse.replication.Durable;
 import org.posthouse.wire.JsonMappers;
 
-/// Three real agents, of which n2 has its folder set back to a snapshot while the others are off.
+/// Real agents, of which n2 has its folder set back to a snapshot while the others are off.
 @Timeout(600)
 class RollbackTest {
     @TempDir
@@ -40,15 +42,16 @@ class RollbackTest {
 
     private void snapshot(TestCluster cluster) throws IOException {
         cluster.stop("n2");
-        try (Stream<Path> files = Files.walk(cluster.folder("n2"))) {
+        copy(cluster.folder("n2"), folder.resolve("snapshot"));
+        cluster.start("n2");
+    }
+
+    static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
             for (Path file : files.toList()) {
-                Files.copy(
-                        file,
-                        folder.resolve("snapshot").resolve(cluster.folder("n2").relativize(file)),
-                        StandardCopyOption.COPY_ATTRIBUTES);
+                Files.copy(file, to.resolve(from.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
             }
         }
-        cluster.start("n2");
     }
 
     private void setBack(TestCluster cluster) throws IOException {
@@ -148,6 +151,44 @@ class RollbackTest {
                     .containsExactly(Optional.of(new Salvage.Result(2, 0)));
             assertThat(cluster.messages("vs1")).isEqualTo(5);
             assertThat(uidValidity(cluster)).isGreaterThan(validity);
+        }
+    }
+
+    /// n2 and n3 are a majority of the cluster group and of vs1, but not of vs2.
+    @Test
+    void aUserWhoseMoveOnlyTheTargetRemembersIsServedThere() throws IOException {
+        try (TestCluster cluster = new TestCluster(folder, 4, 2)) {
+            TestMoves moves = new TestMoves(cluster);
+            cluster.startAll();
+            cluster.awaitWhole("vs1", "vs2");
+            MoveScope user = moves.addUser(TestCluster.USER);
+            cluster.deliver("vs1", "a1");
+            cluster.awaitEqualDigests();
+            cluster.stop("n3");
+            snapshot(cluster);
+            cluster.deliver("vs1", "b1");
+            awaitRemembered(cluster, "n1");
+            moves.begin(user, "vs1", "vs2");
+            moves.advance(user, MoveSteps.Step.END);
+            cluster.deliver("vs2", "b2");
+            cluster.stopAll();
+            setBack(cluster);
+
+            cluster.start("n2");
+            cluster.start("n3");
+            cluster.deliver("vs1", "c1");
+            assertThat(moves.home(user)).isEqualTo("vs1");
+            cluster.start("n1");
+            cluster.start("n4");
+            cluster.await("n1 has delivered its mail", () -> report(cluster, "n1").outvoted().stream()
+                    .anyMatch(each -> each.result().isPresent()));
+            moves.awaitSettled();
+
+            assertThat(moves.home(user)).isEqualTo("vs2");
+            assertThat(moves.texts("vs2", user))
+                    .map(text -> text.substring("Subject: ".length(), text.indexOf('\r')))
+                    .containsExactly("a1", "b1", "b2", "c1");
+            assertThat(moves.texts("vs1", user)).isEmpty();
         }
     }
 

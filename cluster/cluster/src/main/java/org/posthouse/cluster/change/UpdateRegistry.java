@@ -43,6 +43,12 @@ public record UpdateRegistry(List<Write> writes, String text) implements Command
             return new Write(table, key, value, secret, Optional.of(read.version(table, key)));
         }
 
+        /// Whether the entry no longer has the expected version.
+        public boolean conflictsWith(Registry now) {
+            return expected.filter(version -> version != now.version(table, key))
+                    .isPresent();
+        }
+
         private long chars() {
             return (long) table.length() + key.length() + value.length() + secret.length();
         }
@@ -72,8 +78,7 @@ public record UpdateRegistry(List<Write> writes, String text) implements Command
         }
         Registry before = image.registry();
         for (Write write : writes) {
-            long version = before.version(write.table(), write.key());
-            if (write.expected().orElse(version) != version) {
+            if (write.conflictsWith(before)) {
                 return new Decision(
                         List.of(),
                         Reply.refused(write.table() + " was changed meanwhile; try again", CONFLICT, write.key()));

@@ -228,6 +228,9 @@ public final class MoveDecisions {
     }
 
     public static Decision settle(ClusterImage image, MailMoveCommand.SettleMoves command) {
+        if (command.writes().stream().anyMatch(write -> write.conflictsWith(image.registry()))) {
+            return Decision.refused("a move has gone on meanwhile");
+        }
         List<Event> events = new ArrayList<>();
         for (User user : image.directory().users().values()) {
             Optional.ofNullable(command.homes().get(user.storedAs()))

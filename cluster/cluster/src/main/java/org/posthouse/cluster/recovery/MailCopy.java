@@ -36,7 +36,7 @@ public record MailCopy(
     public record Scope(String owner, String folder) {}
 
     /// Whether mail can be served from it.
-    boolean holdsMail() {
+    public boolean holdsMail() {
         return state == State.FROZEN || state == State.ARRIVED || (state == State.HERE && used);
     }
 

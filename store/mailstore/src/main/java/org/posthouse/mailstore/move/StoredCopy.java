@@ -1,11 +1,17 @@
 package org.posthouse.mailstore.move;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.Memos;
 import org.posthouse.mailstore.MoveScope;
 import org.posthouse.mailstore.PublicMetadata;
@@ -16,6 +22,7 @@ import org.posthouse.mailstore.index.Index;
 import org.posthouse.mailstore.index.Keys;
 import org.posthouse.mailstore.index.MailboxRow;
 import org.posthouse.mailstore.index.MoveMark;
+import org.posthouse.mailstore.index.Rows;
 import org.posthouse.mailstore.move.MoveStep.Signal;
 
 /// What a store has of a [MoveScope], at whichever step of a move it is, and how its owner ends that move alone after
@@ -35,6 +42,38 @@ public record StoredCopy(
             byte[] table = {Keys.MOVE};
             view.scan(table, table, (key, _) -> {
                 MoveMark.scopeOf(key).ifPresent(found::add);
+                return true;
+            });
+            return found;
+        });
+    }
+
+    /// The stored names of the users who have messages that are served in a store.
+    public static List<String> users(StoreSource source) {
+        return source.readView(view -> {
+            List<String> found = new ArrayList<>();
+            byte[] table = {Keys.USER};
+            view.scan(
+                    table,
+                    table,
+                    (key, row) -> Rows.UserRow.decode(row).messages() == 0
+                            || found.add(new String(key, 1, key.length - 1, StandardCharsets.UTF_8)));
+            return found;
+        });
+    }
+
+    /// The mailbox numbers of the public and shared folders that a move hides or has just dropped.
+    public static Map<MoveScope, Set<Long>> hiddenFolders(StoreSource source) {
+        return source.readView(view -> {
+            int origin = new PortableRows(view).meta.origin;
+            Map<MoveScope, Set<Long>> found = new HashMap<>();
+            byte[] table = {Keys.MAILBOX};
+            view.scan(table, table, (_, value) -> {
+                MailboxRow row = MailboxRow.decode(value);
+                if (row.moving && Mailbox.communal(row.user)) {
+                    found.computeIfAbsent(MoveScope.of(row.user, row.name), _ -> new HashSet<>())
+                            .add(row.number(origin));
+                }
                 return true;
             });
             return found;

@@ -25,18 +25,20 @@ public final class RecordRestore {
     private static final Map<String, String> CHOICES =
             Map.of("sieve-active", VersionedKind.MARKER + "sieve/", "sender/", "sender-list");
 
-    private final StoreSnapshot live;
-    private final Map<String, NavigableMap<String, StoreSnapshot.MemoPage>> pages = new HashMap<>();
-    private StoreSnapshot.MemoPage cachedPage;
-    private Map<String, String> cached;
+    private final Present live;
     private long state;
 
+    /// Reads the records that the store has now.
+    public interface Present {
+        Optional<String> get(String table, String key) throws IOException;
+    }
+
     public RecordRestore(StoreSnapshot live) throws IOException {
+        this(new Pages(live));
+    }
+
+    public RecordRestore(Present live) {
         this.live = live;
-        for (StoreSnapshot.MemoPage page : live.memoPages()) {
-            pages.computeIfAbsent(page.table(), _ -> new TreeMap<>(Memos.KEY_ORDER))
-                    .put(page.from(), page);
-        }
     }
 
     public SortedMap<String, String> writes(String table, SortedMap<String, String> saved, long millis)
@@ -45,7 +47,7 @@ public final class RecordRestore {
         Set<String> heads = new TreeSet<>();
         for (var memo : saved.entrySet()) {
             String key = memo.getKey();
-            Optional<String> present = live(table, key);
+            Optional<String> present = live.get(table, key);
             Matcher kind = VersionedKind.PREFIX.matcher(key);
             if (!Memos.isUserTable(table) || !kind.lookingAt()) {
                 if (present.isEmpty()) {
@@ -66,7 +68,7 @@ public final class RecordRestore {
         }
         for (String key : heads) {
             long present =
-                    VersionedRecords.Head.parse(live(table, key).orElse("")).state();
+                    VersionedRecords.Head.parse(live.get(table, key).orElse("")).state();
             state = Math.max(millis, Math.max(state, present) + 1);
             writes.put(key, state + " " + state);
         }
@@ -79,7 +81,7 @@ public final class RecordRestore {
             Predicate<String> chosen = key -> key.startsWith(choice.getKey());
             if (Memos.isUserTable(table)
                     && saved.keySet().stream().anyMatch(chosen)
-                    && live(table, choice.getValue()).isPresent()) {
+                    && live.get(table, choice.getValue()).isPresent()) {
                 saved.keySet().removeIf(chosen);
             }
         }
@@ -89,15 +91,32 @@ public final class RecordRestore {
         return ROW.decoder().apply(row).removed();
     }
 
-    private Optional<String> live(String table, String key) throws IOException {
-        var page = pages.getOrDefault(table, Collections.emptyNavigableMap()).floorEntry(key);
-        if (page == null) {
-            return Optional.empty();
+    private static final class Pages implements Present {
+        private final StoreSnapshot live;
+        private final Map<String, NavigableMap<String, StoreSnapshot.MemoPage>> pages = new HashMap<>();
+        private StoreSnapshot.MemoPage cachedPage;
+        private Map<String, String> cached;
+
+        Pages(StoreSnapshot live) throws IOException {
+            this.live = live;
+            for (StoreSnapshot.MemoPage page : live.memoPages()) {
+                pages.computeIfAbsent(page.table(), _ -> new TreeMap<>(Memos.KEY_ORDER))
+                        .put(page.from(), page);
+            }
         }
-        if (!page.getValue().equals(cachedPage)) {
-            cached = live.memos(page.getValue());
-            cachedPage = page.getValue();
+
+        @Override
+        public Optional<String> get(String table, String key) throws IOException {
+            var page =
+                    pages.getOrDefault(table, Collections.emptyNavigableMap()).floorEntry(key);
+            if (page == null) {
+                return Optional.empty();
+            }
+            if (!page.getValue().equals(cachedPage)) {
+                cached = live.memos(page.getValue());
+                cachedPage = page.getValue();
+            }
+            return Optional.ofNullable(cached.get(key));
         }
-        return Optional.ofNullable(cached.get(key));
     }
 }

@@ -6,23 +6,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.locks.Lock;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.DeliveryRecords;
+import org.posthouse.mailstore.MoveScope;
 import org.posthouse.mailstore.Queued;
 import org.posthouse.mailstore.Reads;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreSource;
 import org.posthouse.mailstore.index.ByteReader;
+import org.posthouse.mailstore.index.FlagPage;
+import org.posthouse.mailstore.index.FlagWord;
+import org.posthouse.mailstore.index.FlagWords;
 import org.posthouse.mailstore.index.Keys;
 import org.posthouse.mailstore.index.MailboxRow;
 import org.posthouse.mailstore.index.MessageRow;
+import org.posthouse.mailstore.index.MoveMark;
 import org.posthouse.mailstore.index.Rows;
 
 /// What a replica has stored since a fork. It scans the whole index once, and keeps only what is new.
 ///
-/// @param replica one that applies no more entries
+/// @param replica one that applies no more entries, except for [#hidden]
 /// @param fork the first epoch of the other branch
 record LostBranch(StorageGroup replica, Ancestry.Start fork) {
     private static final int QUEUED_AT_ONCE = 200;
@@ -30,7 +37,21 @@ record LostBranch(StorageGroup replica, Ancestry.Start fork) {
     /// A mailbox that has given out UIDs since the fork.
     ///
     /// @param arrived its messages that the other branch never had; copies of older ones are not among them
-    record Folder(MailboxRow row, UidSet arrived) {}
+    record Folder(MailboxRow row, UidSet arrived) {
+        MoveScope scope() {
+            return MoveScope.of(row.user, row.name);
+        }
+    }
+
+    /// The mailboxes that a move hides, with all their messages.
+    List<Folder> hidden(MoveScope scope) {
+        return StoreSource.of(replica).readView(view -> MoveMark.members(view, scope).stream()
+                .flatMap(id -> Stream.ofNullable(view.get(Keys.ofMailbox(Keys.MAILBOX, id))))
+                .map(MailboxRow::decode)
+                .filter(row -> row.moving)
+                .map(row -> new Folder(row, row.messages == 0 ? UidSet.EMPTY : UidSet.range(1, row.uidNext - 1)))
+                .toList());
+    }
 
     List<Folder> folders() {
         SortedMap<Long, UidSet.Builder> changed = new TreeMap<>();
@@ -67,12 +88,17 @@ record LostBranch(StorageGroup replica, Ancestry.Start fork) {
         if (!folder.row().moving) {
             return new Reads(replica).messages(folder.row().id, folder.arrived());
         }
-        // A mailbox that is moving is not served, so its messages go without their flags.
+        // A mailbox that is moving is not served, so Reads refuses it.
+        Map<Long, FlagWord> words = new HashMap<>();
+        scan(
+                Keys.ofMailbox(Keys.FLAGS, folder.row().id),
+                (key, page) -> FlagPage.visit(Keys.pageOfFlags(key), page, (uid, _, word) -> words.put(uid, word)));
         List<MessageRow> rows = new ArrayList<>();
         scan(Keys.ofMailbox(Keys.MESSAGE, folder.row().id), (key, value) -> {
             long uid = Keys.uidOfMessage(key);
             if (folder.arrived().contains(uid)) {
-                rows.add(Rows.Message.decode(value).shown(folder.row().id, uid, 0, Flags.NONE));
+                Flags flags = FlagWords.flags(words.getOrDefault(uid, FlagWord.NONE), folder.row().keywords);
+                rows.add(Rows.Message.decode(value).shown(folder.row().id, uid, 0, flags));
             }
         });
         return rows;
@@ -90,7 +116,7 @@ record LostBranch(StorageGroup replica, Ancestry.Start fork) {
     }
 
     Rows.BodyRow body(long bodyId) {
-        return Rows.BodyRow.decode(replica.index().get(Keys.body(bodyId)));
+        return Rows.BodyRow.decode(StoreSource.of(replica).read(index -> index.get(Keys.body(bodyId))));
     }
 
     /// The messages that have entered the transport queue since the fork, and still wait there.
@@ -111,9 +137,14 @@ record LostBranch(StorageGroup replica, Ancestry.Start fork) {
     }
 
     private void scan(byte[] prefix, BiConsumer<byte[], byte[]> each) {
-        replica.index().scan(prefix, prefix, (key, value) -> {
-            each.accept(key, value);
-            return true;
-        });
+        Lock using = replica.use();
+        try {
+            replica.index().scan(prefix, prefix, (key, value) -> {
+                each.accept(key, value);
+                return true;
+            });
+        } finally {
+            using.unlock();
+        }
     }
 }

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,20 +22,23 @@ import org.posthouse.mailstore.FolderWriter;
 import org.posthouse.mailstore.Limits;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
+import org.posthouse.mailstore.MoveScope;
 import org.posthouse.mailstore.NewBody;
 import org.posthouse.mailstore.Queued;
 import org.posthouse.mailstore.RestoreStep;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.StoreSource;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.mailstore.index.MessageRow;
+import org.posthouse.mailstore.move.StoredCopy;
 import org.posthouse.replication.Durable;
 import org.posthouse.wire.AtomicFiles;
 
 /// Delivers the mail of a [LostBranch] again, wherever its users are now. It may be interrupted and run again: each
 /// message is imported under a key of its own, and so arrives once.
 public final class Salvage {
-    private static final String KEY_PREFIX = "salvaged/";
+    static final String KEY_PREFIX = "salvaged/";
 
     /// Has the number of the last queued message that was entered again.
     private static final String QUEUE_PROGRESS = "queue-progress";
@@ -43,9 +47,9 @@ public final class Salvage {
 
     /// Finds the present store of an account.
     public interface Homes {
-        /// @param account as the store names it
+        /// @param account a user as the store names them, or a top-level folder
         /// @return empty if the account no longer exists, or its mail cannot be added to
-        Optional<Home> of(String account) throws IOException;
+        Optional<Home> of(MoveScope account) throws IOException;
     }
 
     /// An account's mail at the owner of its virtual server.
@@ -59,7 +63,9 @@ public final class Salvage {
     private final RandomGenerator random;
     private final Homes homes;
     private final Path folder;
-    private final Map<String, List<UserMail.Folder>> presentFolders = new HashMap<>(); // by account
+    private final Map<List<String>, List<UserMail.Folder>> presentFolders = new HashMap<>(); // by server and account
+    private final Set<MoveScope> moved = new HashSet<>();
+    private PresentAccount account; // the moved one that was last delivered to
     private long delivered;
     private long kept;
 
@@ -70,35 +76,74 @@ public final class Salvage {
         this.random = outvoted.settings().random();
         this.homes = homes;
         this.folder = folder;
+        StoredCopy.scopes(StoreSource.of(outvoted))
+                .forEach(scope -> scope.owners().forEach(owner -> moved.add(new MoveScope(owner, scope.folder()))));
     }
 
+    /// Delivers what only these copies of moved mail have. They must be frozen or arriving, and their store may be
+    /// open. Pass as many as possible, since each call uses up ids.
+    public static Result merge(StorageGroup store, List<MoveScope> copies, Homes homes, Path folder)
+            throws IOException {
+        Salvage salvage =
+                new Salvage(store, new Ancestry.Start(0, 0, store.meta().timeMillis, 0, List.of()), homes, folder);
+        List<LostBranch.Folder> folders = copies.stream()
+                .flatMap(scope -> salvage.branch.hidden(scope).stream())
+                .toList();
+        salvage.voidIds(Map.of(), folders);
+        salvage.deliverAll(folders);
+        salvage.addRecords(copies);
+        return new Result(salvage.delivered, salvage.kept);
+    }
+
+    /// @param lostMoves those that the other branch has not completed; these users get their records too
     /// @throws IOException if it is to be run again later
-    public Result run() throws IOException {
-        Home server = homes.of(Mailbox.SHARED).orElseThrow(() -> new IOException("its virtual server was deleted"));
+    public Result run(List<MoveScope> lostMoves) throws IOException {
+        Home server = homes.of(MoveScope.ofUser(Mailbox.SHARED))
+                .orElseThrow(() -> new IOException("its virtual server was deleted"));
         List<LostBranch.Folder> folders = branch.folders();
-        voidIds(server, folders);
-        for (LostBranch.Folder lost : folders) {
-            Optional<Home> home = homes.of(lost.row().user);
-            if (!lost.arrived().isEmpty()
-                    && (home.isEmpty() || !deliver(lost, home.get().mail()))) {
+        voidIds(Map.of(server.virtualServer(), server.mail()), folders);
+        deliverAll(folders);
+        addRecords(lostMoves);
+        requeue(server.mail());
+        return new Result(delivered, kept);
+    }
+
+    private void addRecords(List<MoveScope> scopes) throws IOException {
+        for (MoveScope scope : scopes) {
+            for (String owner : scope.isUser() ? scope.owners() : List.<String>of()) {
+                Optional<Home> home = homes.of(MoveScope.ofUser(owner));
+                if (home.isPresent()) {
+                    PresentAccount.addRecords(
+                            StoreSource.of(branch.replica()), home.get().mail());
+                }
+            }
+        }
+    }
+
+    private void deliverAll(List<LostBranch.Folder> folders) throws IOException {
+        Comparator<LostBranch.Folder> byAccount =
+                Comparator.comparing(each -> each.scope().toString());
+        for (LostBranch.Folder lost : folders.stream().sorted(byAccount).toList()) {
+            Optional<Home> home = homes.of(lost.scope());
+            if (!lost.arrived().isEmpty() && (home.isEmpty() || !deliver(lost, home.get()))) {
                 for (MessageRow message : branch.messages(lost)) {
                     keep(lost.row().user + "/" + lost.row().name, message.bodyId());
                 }
             }
         }
-        requeue(server.mail());
-        return new Result(delivered, kept);
     }
 
     /// Clients may know UIDs and states of the lost branch, to which the store has since given another meaning.
-    private void voidIds(Home server, List<LostBranch.Folder> folders) throws IOException {
-        Map<String, UserMail> servers = new TreeMap<>(Map.of(server.virtualServer(), server.mail()));
+    ///
+    /// @param forked the servers that skip ids even if no folder is renewed
+    private void voidIds(Map<String, UserMail> forked, List<LostBranch.Folder> folders) throws IOException {
+        Map<String, UserMail> servers = new TreeMap<>(forked);
         Map<String, SortedMap<Long, Long>> renewed = new HashMap<>();
         for (LostBranch.Folder lost : folders) {
-            Optional<Home> home = homes.of(lost.row().user);
+            Optional<Home> home = homes.of(lost.scope());
             Optional<UserMail.Folder> same = home.isEmpty()
                     ? Optional.empty()
-                    : present(lost, home.get().mail()).filter(now -> now.uidValidity() == lost.row().uidValidity);
+                    : present(lost, home.get()).filter(now -> now.uidValidity() == lost.row().uidValidity);
             if (same.isPresent()) {
                 servers.putIfAbsent(home.get().virtualServer(), home.get().mail());
                 renewed.computeIfAbsent(home.get().virtualServer(), _ -> new TreeMap<>())
@@ -113,11 +158,12 @@ public final class Salvage {
     }
 
     /// The folder as it is now. One that has been renamed is known by its id and UIDVALIDITY.
-    private Optional<UserMail.Folder> present(LostBranch.Folder lost, UserMail mail) throws IOException {
-        if (!presentFolders.containsKey(mail.user())) {
-            presentFolders.put(mail.user(), mail.folders());
+    private Optional<UserMail.Folder> present(LostBranch.Folder lost, Home home) throws IOException {
+        List<String> key = List.of(home.virtualServer(), home.mail().user());
+        if (!presentFolders.containsKey(key)) {
+            presentFolders.put(key, home.mail().folders());
         }
-        List<UserMail.Folder> all = presentFolders.get(mail.user());
+        List<UserMail.Folder> all = presentFolders.get(key);
         return all.stream()
                 .filter(now -> now.id() == lost.row().id && now.uidValidity() == lost.row().uidValidity)
                 .findFirst()
@@ -127,23 +173,16 @@ public final class Salvage {
     }
 
     /// @return false if the store refuses the mail for good
-    private boolean deliver(LostBranch.Folder lost, UserMail mail) throws IOException {
-        Optional<UserMail.Folder> present = present(lost, mail);
-        String name = present.map(UserMail.Folder::name).orElse(lost.row().name);
-        List<MessageRow> messages = branch.messages(lost);
+    private boolean deliver(LostBranch.Folder lost, Home home) throws IOException {
+        UserMail mail = home.mail();
+        String name = present(lost, home).map(UserMail.Folder::name).orElse(lost.row().name);
         Map<Long, String> deliveryIds = branch.deliveryIds(lost);
-        Set<List<Long>> there = present.isPresent() && messages.stream().anyMatch(this::cameByMove)
-                ? sizesAndDates(mail, present.get())
-                : Set.of();
         long count = 0;
         try (FolderWriter writer = mail.writer(Action.ImportFolder.named(name))) {
-            for (MessageRow message : messages) {
+            for (MessageRow message : lacking(lost, mail)) {
                 String deliveryId = deliveryIds.get(message.uid());
-                boolean known = (deliveryId != null && mail.hasDelivery(name, deliveryId))
-                        || (cameByMove(message)
-                                && there.contains(List.of(message.size(), message.internalDateSeconds())));
-                if (!known) {
-                    add(writer, message);
+                if (deliveryId == null || !mail.hasDelivery(name, deliveryId)) {
+                    add(writer, key(lost, message), message);
                     count++;
                 }
             }
@@ -156,20 +195,36 @@ public final class Salvage {
         return true;
     }
 
-    /// A move that only the lost branch has made is undone, so the user still has most of what it brought.
-    private boolean cameByMove(MessageRow message) {
-        return branch.body(message.bodyId()).firstNumber() != 0;
+    /// Leaves out what the other end of a move has too.
+    private List<MessageRow> lacking(LostBranch.Folder lost, UserMail mail) throws IOException {
+        List<MessageRow> messages = branch.messages(lost);
+        if (!moved.contains(lost.scope())) {
+            return messages;
+        }
+        if (account == null || !account.scope.equals(lost.scope())) {
+            account = new PresentAccount(lost.scope(), mail);
+        }
+        var there = account.among(messages.stream().map(this::content).toList());
+        return messages.stream().filter(each -> !there.contains(content(each))).toList();
     }
 
-    private static Set<List<Long>> sizesAndDates(UserMail mail, UserMail.Folder folder) throws IOException {
-        Set<List<Long>> found = new HashSet<>();
-        mail.allMessages(folder.id(), _ -> true)
-                .forEach(each -> found.add(List.of(each.size(), each.stamp().seconds())));
-        return found;
+    private PresentAccount.Content content(MessageRow message) {
+        return new PresentAccount.Content(
+                message.size(),
+                message.internalDateSeconds(),
+                branch.body(message.bodyId()).crc32c());
     }
 
-    private void add(FolderWriter writer, MessageRow message) throws IOException {
-        String key = KEY_PREFIX + branch.fork().openedMillis() + "/" + message.mailboxId() + "/" + message.uid();
+    /// Both ends of a move may be salvaged at once, so a moved message has the same key in both.
+    private String key(LostBranch.Folder lost, MessageRow message) {
+        String origin = moved.contains(lost.scope())
+                ? "moved/" + lost.row().number(branch.replica().meta().origin) + "/"
+                        + content(message).crc32c()
+                : branch.fork().openedMillis() + "/" + message.mailboxId();
+        return KEY_PREFIX + origin + "/" + message.uid();
+    }
+
+    private void add(FolderWriter writer, String key, MessageRow message) throws IOException {
         var stamp = new Action.Stamp(message.internalDateSeconds(), message.zoneMinutes());
         try (MailStore.Body body = branch.replica().body(message.bodyId())) {
             writer.add(0, key, message.flags(), stamp, body.stream(0, body.length()));

@@ -71,11 +71,11 @@ class SalvageTest {
             }
             return answer;
         };
-        Salvage.Homes homes = account -> Optional.of(account)
+        Salvage.Homes homes = account -> Optional.of(account.owner())
                 .filter(name -> !name.equals(GONE_USER))
                 .map(name ->
                         new Salvage.Home("vs1", new UserMail(owner, name, name, Duration.ZERO, StoreRuntime.system())));
-        return new Salvage(lost.group, fork, homes, Files.createDirectories(dir.resolve("aside"))).run();
+        return new Salvage(lost.group, fork, homes, Files.createDirectories(dir.resolve("aside"))).run(List.of());
     }
 
     private List<String> texts(String folder) {
