@@ -107,6 +107,11 @@ public abstract class Campaign implements Callable<Integer> {
         ledger = given.ledger();
     }
 
+    /// Whether it works on a cluster that it has not started.
+    final boolean hasGround() {
+        return ground.isPresent();
+    }
+
     /// Has this campaign spare the machine, as a test whose figures nobody compares.
     final void inShortForm() {
         lull.allow();

@@ -65,6 +65,7 @@ final class Release implements Callable<Integer> {
             "services",
             "majority",
             "power-loss --rounds 100",
+            "power-loss --rounds 20 --nodes 1",
             "large",
             "bad-input",
             "neighbours",

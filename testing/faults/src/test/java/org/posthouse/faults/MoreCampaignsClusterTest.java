@@ -3,8 +3,13 @@ package org.posthouse.faults;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.posthouse.testkit.PowerDisk;
 
 /// Short forms of the campaigns that need a cluster of their own. Each is a method, so that it can have its own turn.
 class MoreCampaignsClusterTest {
@@ -16,6 +21,14 @@ class MoreCampaignsClusterTest {
     @Test
     void restore() throws IOException {
         ShortForm.alone(possible("restore"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void powerLoss(int nodes, @TempDir Path probe) throws IOException {
+        Optional<String> missing = PowerDisk.missing(probe);
+        assumeTrue(missing.isEmpty(), () -> "skipped: " + missing.get());
+        ShortForm.alone(possible("power-loss --rounds 1 --rate 40 --nodes " + nodes));
     }
 
     @Test

@@ -126,7 +126,7 @@ final class LoopDisk implements AutoCloseable {
         Files.delete(image);
     }
 
-    private static void run(String... line) throws IOException {
+    static void run(String... line) throws IOException {
         Process process =
                 new ProcessBuilder(List.of(line)).redirectErrorStream(true).start();
         if (!Processes.ended(process, LIMIT)) {
