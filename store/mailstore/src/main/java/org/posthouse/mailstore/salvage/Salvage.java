@@ -166,6 +166,9 @@ public final class Salvage {
         List<UserMail.Folder> all = presentFolders.get(key);
         return all.stream()
                 .filter(now -> now.id() == lost.row().id && now.uidValidity() == lost.row().uidValidity)
+                // In another store, both may be those of an unrelated public folder.
+                .filter(now ->
+                        !moved.contains(lost.scope()) || lost.scope().equals(MoveScope.of(lost.row().user, now.name())))
                 .findFirst()
                 .or(() -> all.stream()
                         .filter(now -> now.name().equals(lost.row().name))
