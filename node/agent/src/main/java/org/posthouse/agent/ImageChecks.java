@@ -31,14 +31,16 @@ final class ImageChecks implements AutoCloseable {
     private final Links links;
     private final ClusterMember cluster;
     private final HostedServers servers;
+    private final ForkSettlement moves;
     private final DigestComparison comparison = new DigestComparison();
     private final NudgedLoop loop = new NudgedLoop("image-checks", ROUND_MILLIS, this::round);
     private volatile boolean compared;
 
-    ImageChecks(Links links, ClusterMember cluster, HostedServers servers) {
+    ImageChecks(Links links, ClusterMember cluster, HostedServers servers, ForkSettlement moves) {
         this.links = links;
         this.cluster = cluster;
         this.servers = servers;
+        this.moves = moves;
     }
 
     /// A node that has just started compares as soon as it has an image.
@@ -117,6 +119,7 @@ final class ImageChecks implements AutoCloseable {
             var _ = server.member().filter(own -> own.view().leading()).map(GroupMember::stepDown);
         }
         try {
+            moves.request(); // A fork looks the same.
             cluster.outvoted(member);
         } catch (IOException e) {
             LOG.error("Cannot give up this node's damaged image, will retry: {}", e.toString());

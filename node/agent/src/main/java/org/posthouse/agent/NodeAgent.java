@@ -137,7 +137,7 @@ public final class NodeAgent implements AutoCloseable {
         cluster = new ClusterMember(settings, host, remembered, links, heartbeats, leases, this::changed);
         servers = new HostedServers(surroundings(), types);
         checks = new ReplicaChecks(links, servers, rollbacks.forks());
-        imageChecks = new ImageChecks(links, cluster, servers);
+        imageChecks = new ImageChecks(links, cluster, servers, rollbacks.forks().moves());
         addresses = new PeerAddresses(settings, links, host, cluster);
         declaration = new TypeDeclaration(settings.node(), types, cluster);
         DutyWorker worker = new DutyWorker(settings, servers, cluster, leases, name -> leaving.accept(name));

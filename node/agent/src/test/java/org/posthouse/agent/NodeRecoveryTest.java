@@ -23,6 +23,7 @@ import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.link.Link;
 import org.posthouse.link.Opening;
+import org.posthouse.replication.Durable;
 
 /// One of three real agents goes on alone, and the cluster grows again.
 @Timeout(600)
@@ -141,13 +142,13 @@ class NodeRecoveryTest {
             cluster.stopAll();
             Path node = cluster.folder("n1");
             try (Stream<Path> files = Files.walk(node.resolve("raft/vs2"))) {
-                Files.delete(files.filter(file -> file.endsWith("raft-meta"))
+                Durable.deleteTree(files.filter(file -> file.endsWith("current"))
                         .findFirst()
                         .orElseThrow());
             }
             NodeRecovery found = NodeRecovery.look(node, cluster.id, "n1");
             assertThat(found.lost()).containsExactly("vs2");
-            assertThat(found.unusable("vs2").orElseThrow()).contains("vote");
+            assertThat(found.unusable("vs2").orElseThrow()).contains("is not there");
             recover(cluster, "n1");
 
             cluster.start("n1");

@@ -27,6 +27,7 @@ import org.posthouse.cluster.directory.ScimTables;
 import org.posthouse.cluster.directory.UserRecords;
 import org.posthouse.cluster.moves.MailMoves;
 import org.posthouse.cluster.recovery.CopyRepair;
+import org.posthouse.cluster.recovery.ForkedMoves;
 import org.posthouse.cluster.recovery.RecoveredGroups;
 import org.posthouse.wire.JsonMappers;
 
@@ -51,7 +52,9 @@ record ConfigurationRestore(BackupNode host, ClusterImage saved, ResultDraft rep
             MailMoves.TABLE,
             MailMoves.PAUSES,
             RecoveredGroups.TABLE,
-            CopyRepair.TABLE);
+            CopyRepair.TABLE,
+            CopyRepair.MERGES,
+            ForkedMoves.TABLE);
 
     /// Credentials that are revoked by removing them.
     static final Set<String> REVOCABLE = Set.of(

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.posthouse.mailstore.index.IndexDamage;
 import org.posthouse.mailstore.index.Keys;
 import org.posthouse.mailstore.index.Meta;
 import org.posthouse.mailstore.segments.DamagedSegments;
@@ -142,18 +143,19 @@ final class ScrubAndRepairTest {
     }
 
     @Test
-    void aDamagedTableOfTheIndexFailsEveryRound() throws IOException {
+    void aDamagedTableMarksTheIndexForGood() throws IOException {
         rig.deliver(2000);
         rig.group.index().flush(true);
         rig.scrub(1 << 30, Duration.ZERO);
         rig.seconds(2);
         Path table =
                 rig.group.index().folder().resolve(rig.group.index().tables().getFirst());
+        assertThat(rig.group.index().damage().found()).isFalse();
         flip(table, 100);
-        for (int round = 0; round < 2; round++) {
-            assertThatThrownBy(() -> rig.seconds(5))
-                    .isInstanceOf(IOException.class)
-                    .hasMessageContaining("is damaged");
-        }
+        rig.seconds(5);
+        assertThat(rig.group.index().damage().found()).isTrue();
+        assertThat(new IndexDamage(table.getParent()).found())
+                .as("for the next process")
+                .isTrue();
     }
 }
