@@ -15,7 +15,7 @@ import org.posthouse.cluster.maps.ImageMap;
 ///
 /// It leaves out texts that a release words by itself, so a replay and an older release's snapshot agree.
 public final class ImageDigest {
-    private static final Set<String> LEFT_OUT = Set.of("history", "reason");
+    private static final List<String> LEFT_OUT = List.of("history", "reason");
     private static final Derivation<Object, Long> ROWS = Derivation.sum((key, row) -> mix(hash(key), hash(row)));
 
     private static final ClassValue<List<Method>> ACCESSORS = new ClassValue<>() {
