@@ -35,6 +35,7 @@ final class ImageChecks implements AutoCloseable {
     private final DigestComparison comparison = new DigestComparison();
     private final NudgedLoop loop = new NudgedLoop("image-checks", ROUND_MILLIS, this::round);
     private volatile boolean compared;
+    private int undecided; // rounds in a row
 
     ImageChecks(Links links, ClusterMember cluster, HostedServers servers, ForkSettlement moves) {
         this.links = links;
@@ -91,15 +92,19 @@ final class ImageChecks implements AutoCloseable {
                         .map(this::ask)
                         .toList());
         compared |= verdict != DigestVerdict.UNKNOWN;
+        undecided = verdict == DigestVerdict.UNDECIDED ? undecided + 1 : 0;
         Path image = cluster.folder().resolve("image");
         switch (verdict) {
             case UNKNOWN -> {}
             case CONFIRMED -> DamageLog.gone(image);
-            case UNDECIDED ->
-                DamageLog.damaged(
-                        image,
-                        "The nodes' directories differ, and no majority shows which is right."
-                                + " Bring back any node that is down. If they still differ, see docs/damage.md.");
+            case UNDECIDED -> {
+                if (undecided > 1) { // The node that decides may have been a moment behind.
+                    DamageLog.damaged(
+                            image,
+                            "The nodes' directories differ, and no majority shows which is right."
+                                    + " Bring back any node that is down. If they still differ, see docs/damage.md.");
+                }
+            }
             case OUTVOTED -> giveUp(member.get());
         }
     }

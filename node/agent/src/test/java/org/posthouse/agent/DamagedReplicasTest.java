@@ -205,7 +205,15 @@ class DamagedReplicasTest {
                     .equals(cluster.image(heir).directory()));
             cluster.awaitWhole("vs1");
             assertServes(cluster, 1);
-            assertThat(DamageLog.entriesOf(cluster.folder(heir))).hasSize(1);
+            assertThat(cluster.agents
+                            .get(heir)
+                            .cluster()
+                            .member()
+                            .orElseThrow()
+                            .self()
+                            .incarnation())
+                    .as("a right image stays")
+                    .isOne();
         }
     }
 }
