@@ -64,6 +64,8 @@ public final class Monitor implements Monitoring {
         if (!inCharge(sources.membership()).equals(node.name())) {
             sampler.pause();
             alerts.pause();
+            log.files.syncIfDamaged(node.peers());
+            history.files.syncIfDamaged(node.peers());
             return;
         }
         JsonNode status = sources.status();

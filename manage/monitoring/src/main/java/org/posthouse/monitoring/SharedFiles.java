@@ -115,6 +115,13 @@ final class SharedFiles {
         }
     }
 
+    /// For a node that is not in charge, and otherwise only answers.
+    void syncIfDamaged(List<Link> nodes) {
+        if (!damaged.isEmpty()) {
+            sync(nodes);
+        }
+    }
+
     private void sync(Link node) {
         try {
             Map<String, Integer> theirs =

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.feature.DirectNodes;
 import org.posthouse.wire.JsonMappers;
+import org.posthouse.wire.damage.Damage;
+import org.posthouse.wire.damage.DamageLog;
 
 /// Three monitors on simulated time, through the loss of nodes and of the quorum.
 final class MonitorTest {
@@ -169,6 +171,18 @@ final class MonitorTest {
         rounds(4 * Notifier.RETRY_ROUNDS, trouble("x", CRITICAL), trouble("y", WARNING));
         assertThat(tries).containsExactly("[mail] CRITICAL: x", "[mail] CRITICAL: x");
         assertThat(heard).containsExactly("CRITICAL: x", "WARNING: y");
+    }
+
+    @Test
+    void aNodeThatIsNotInChargeEndsItsReportOfDamage() throws IOException {
+        rounds(12);
+        only("n1", "n2");
+        Files.write(folder.resolve("n3/monitoring/history/20513"), new byte[2]);
+        try (DamageLog log = DamageLog.open(folder.resolve("n3"))) {
+            only("n1", "n2", "n3");
+            rounds(1);
+            assertThat(log.entries()).extracting(Damage::state).containsExactly(Damage.State.REPAIRED);
+        }
     }
 
     @Test
