@@ -1,7 +1,6 @@
 package org.posthouse.mailstore.copy;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,9 +79,9 @@ public final class StoreCheckpoint implements ReplicatedState.PendingCheckpoint 
             String name = listed.substring(1);
             Path file = index.folder().resolve(name);
             if (name.startsWith("MANIFEST-")) {
-                try (InputStream manifest = Files.newInputStream(file)) {
-                    into.write("index/" + name, manifest.readNBytes(Math.toIntExact(indexFiles.manifestFileSize)));
-                }
+                into.write(
+                        "index/" + name,
+                        index.damage().readManifest(file, Math.toIntExact(indexFiles.manifestFileSize)));
                 into.write("index/CURRENT", (name + "\n").getBytes(StandardCharsets.US_ASCII));
             } else if (!name.equals("CURRENT")) {
                 into.link("index/" + name, file);

@@ -3,9 +3,14 @@ package org.posthouse.mailstore.index;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.zip.CRC32C;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.wire.AtomicFiles;
 import org.rocksdb.Options;
@@ -16,6 +21,9 @@ import org.rocksdb.Status;
 /// Remembers that an index is damaged, in a file that goes when the index is replaced. Thread-safe.
 public final class IndexDamage {
     private static final String FILE = "DAMAGED";
+    private static final int BLOCK_BYTES = 32 << 10;
+    private static final int HEADER_BYTES = 7;
+    private static final int CRC_MASK = 0xa282ead8;
 
     private final Path folder;
     private volatile boolean found;
@@ -41,7 +49,14 @@ public final class IndexDamage {
         String message = String.valueOf(failure.getMessage());
         boolean unreadable = message.contains("No such file") || message.contains("While pread");
         boolean damage = code == Status.Code.Corruption || code == Status.Code.NotSupported || unreadable;
-        if (damage && !found) {
+        if (damage) {
+            mark(message);
+        }
+        return damage;
+    }
+
+    private void mark(String message) {
+        if (!found) {
             StorageGroup.LOG.error("The index in {} is damaged: {}", folder, message);
             try {
                 AtomicFiles.write(folder.resolve(FILE), (message + "\n").getBytes(UTF_8));
@@ -50,7 +65,43 @@ public final class IndexDamage {
             }
             found = true;
         }
-        return damage;
+    }
+
+    /// Reads the beginning of RocksDB's manifest for a snapshot. RocksDB itself reads it only when it opens, so damage
+    /// would otherwise reach the snapshot from which the index has to be rebuilt.
+    ///
+    /// @throws IOException if it is damaged, which is noted
+    public byte[] readManifest(Path file, int length) throws IOException {
+        byte[] bytes;
+        try (InputStream manifest = Files.newInputStream(file)) {
+            bytes = manifest.readNBytes(length);
+        } catch (NoSuchFileException _) {
+            bytes = new byte[0];
+        }
+        if (bytes.length < length || !recordsIntact(ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN))) {
+            String message = file + " is incomplete or fails its checksum";
+            mark(message);
+            throw new IOException(message);
+        }
+        return bytes;
+    }
+
+    /// A record is a masked CRC-32C of its type and content, a length, the type and the content. The end of a block is
+    /// padded if no header fits there (RocksDB's `db/log_writer.h`).
+    private static boolean recordsIntact(ByteBuffer log) {
+        int at = 0;
+        while (at + HEADER_BYTES <= log.limit()) {
+            int end = at + HEADER_BYTES + log.getChar(at + Integer.BYTES);
+            int type = at + HEADER_BYTES - 1;
+            CRC32C crc = new CRC32C();
+            crc.update(log.slice(type, Math.min(end, log.limit()) - type));
+            if (end > log.limit() || log.getInt(at) != Integer.rotateRight((int) crc.getValue(), 15) + CRC_MASK) {
+                return false;
+            }
+            int left = Math.floorMod(-end, BLOCK_BYTES);
+            at = left < HEADER_BYTES ? end + left : end;
+        }
+        return at >= log.limit();
     }
 
     /// Reads one table and compares its checksums.
