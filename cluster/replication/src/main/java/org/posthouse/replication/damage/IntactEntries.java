@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -28,9 +29,13 @@ public final class IntactEntries {
     /// Consecutive entries, which begin at an offset.
     private record Run(Path file, int offset, long first, long last) {}
 
-    private IntactEntries(List<Path> files) throws IOException {
-        for (Path file : files) {
-            scan(file);
+    private IntactEntries(List<Path> files, boolean needsHeader) throws IOException {
+        byte[] header = LogInspector.header();
+        for (Path file : files.stream().filter(Files::exists).toList()) {
+            byte[] bytes = DamagedFiles.readPages(file);
+            if (!needsHeader || Arrays.equals(header, Arrays.copyOf(bytes, header.length))) {
+                scan(file, bytes);
+            }
         }
         runs.sort(Comparator.comparingLong(Run::first));
     }
@@ -39,16 +44,18 @@ public final class IntactEntries {
     ///
     /// @param current Ratis' folder of the group
     public static IntactEntries in(Path current) throws IOException {
-        return of(Stream.concat(Stream.of(current.resolve(SpareLog.FILE)), LogInspector.files(current).stream())
-                .toList());
+        return new IntactEntries(
+                Stream.concat(Stream.of(current.resolve(SpareLog.FILE)), LogInspector.files(current).stream())
+                        .toList(),
+                false);
     }
 
+    /// For a scrub: a file with a damaged header has none, since Ratis would refuse it.
     static IntactEntries of(List<Path> files) throws IOException {
-        return new IntactEntries(files.stream().filter(Files::exists).toList());
+        return new IntactEntries(files, true);
     }
 
-    private void scan(Path file) throws IOException {
-        byte[] bytes = DamagedFiles.readPages(file);
+    private void scan(Path file, byte[] bytes) {
         int start = LogInspector.header().length;
         List<Run> found = new ArrayList<>();
         boolean garbage = false;

@@ -54,6 +54,19 @@ class IntactEntriesTest {
     }
 
     @Test
+    void aScrubFindsADamagedHeaderAndTheRepairReadsPastIt() throws IOException {
+        NewLog log = new NewLog(folder);
+        log.take(entry(0, new byte[10]));
+        log.finish();
+        Path file = folder.resolve("log_inprogress_0");
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[0] ^= 1;
+        Files.write(file, bytes);
+        assertThat(IntactEntries.of(List.of(file)).last()).isEqualTo(-1);
+        assertThat(IntactEntries.in(folder).last()).isZero();
+    }
+
+    @Test
     void aLongLogIsWrittenInSeveralFilesWithoutAGap() throws IOException {
         NewLog log = new NewLog(folder);
         for (int index = 5; index < 15; index++) {
