@@ -54,7 +54,7 @@ public final class DamageTroubles {
                                         + DamageLog.KEPT.toDays() + " days"
                                 : "A damaged replica on " + name + " had to be rebuilt",
                         healed.getFirst().at(),
-                        details(healed),
+                        "Nothing is lost to these. " + details(healed),
                         CHECK));
             }
         }

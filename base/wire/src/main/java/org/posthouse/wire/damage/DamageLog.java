@@ -29,6 +29,7 @@ public final class DamageLog implements AutoCloseable {
     /// For each state; the oldest give way.
     static final int ENTRIES_MAX = 100;
 
+    private static final Duration REBUILD_MAX = Duration.ofMinutes(10);
     private static final Logger LOG = LoggerFactory.getLogger(DamageLog.class);
     private static final Map<Path, DamageLog> OPEN = new ConcurrentHashMap<>();
 
@@ -50,8 +51,8 @@ public final class DamageLog implements AutoCloseable {
         return OPEN.computeIfAbsent(folder.toAbsolutePath().normalize(), DamageLog::new);
     }
 
-    /// Reports damage that lasts until it is reported in another state, or as [#gone]. Does not touch the disk, and
-    /// a repeated report costs nothing.
+    /// Reports damage that lasts until it is reported in another state, or as [#gone]. It touches the disk only to
+    /// retract a rebuild of the same item, and a repeated report costs nothing.
     public static void damaged(Path item, String detail) {
         report(item, State.DAMAGED, detail);
     }
@@ -137,6 +138,11 @@ public final class DamageLog implements AutoCloseable {
                 next.remove(known);
             }
         }
+        // A rebuild is reported when it begins, so this one has failed.
+        boolean retracted = lasts
+                && next.removeIf(known -> known.state() == State.REBUILT
+                        && known.item().equals(damage.item())
+                        && damage.at() - known.at() < REBUILD_MAX.toMillis());
         List<Damage> alike =
                 next.stream().filter(known -> known.state() == damage.state()).toList();
         if (alike.size() >= ENTRIES_MAX) {
@@ -144,7 +150,7 @@ public final class DamageLog implements AutoCloseable {
         }
         next.add(damage);
         entries = List.copyOf(next);
-        if (!lasts) {
+        if (!lasts || retracted) {
             save();
         }
         return true;

@@ -20,6 +20,19 @@ class DamageLogTest {
     }
 
     @Test
+    void aRebuildThatFailsIsRetracted() {
+        try (DamageLog log = DamageLog.open(folder)) {
+            DamageLog.rebuilt(folder.resolve("a"), "Rebuilding.");
+            DamageLog.rebuilt(folder.resolve("b"), "Rebuilding.");
+            DamageLog.damaged(folder.resolve("a"), "So is the snapshot.");
+            assertThat(lines(log)).containsExactly("REBUILT b", "DAMAGED a");
+        }
+        try (DamageLog log = DamageLog.open(folder)) {
+            assertThat(lines(log)).containsExactly("REBUILT b");
+        }
+    }
+
+    @Test
     void aReportReachesOnlyTheProcessWhoseFileItIs() {
         try (DamageLog one = DamageLog.open(folder.resolve("n1"));
                 DamageLog other = DamageLog.open(folder.resolve("n10"))) {

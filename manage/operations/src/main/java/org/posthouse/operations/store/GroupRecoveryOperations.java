@@ -83,6 +83,12 @@ public final class GroupRecoveryOperations {
             if (fromStore.isPresent()) {
                 return fromStore.get();
             }
+            if (survivor.isEmpty()) {
+                GroupRecovery.outOfService(image, server)
+                        .forEach(replica -> call.announce("The replica on " + replica.node()
+                                + " is out of service, but may hold readable mail. To save that first,"
+                                + " stop the node and run 'posthouse node rescue'."));
+            }
             boolean restores = survivor.isEmpty() && !empty;
             if (restores && BackupStatus.Field.TARGET.entry(image).isEmpty()) {
                 throw Failures.refused("no replica of " + name + " is up, and backups are not set up. Bring one of its"
@@ -204,7 +210,10 @@ public final class GroupRecoveryOperations {
             if (restores) {
                 RestoreOperations.restoreInPlace(call, name);
             }
-            call.say(name + " gets new replicas by itself; 'posthouse status --wait 300' returns when it has them.");
+            if (call.image().nodes().size() > 1) {
+                call.say(
+                        name + " gets new replicas by itself; 'posthouse status --wait 300' returns when it has them.");
+            }
         }
     }
 }
