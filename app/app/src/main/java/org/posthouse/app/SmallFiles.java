@@ -33,7 +33,9 @@ import org.slf4j.LoggerFactory;
 
 /// Checks the [GuardedFile]s of a node or front end, and reports their damage. A node also checks its machine's.
 final class SmallFiles {
-    private static final Duration CHECK_EVERY = Duration.ofSeconds(15);
+    /// Campaigns shorten it.
+    private static final Duration CHECK_EVERY =
+            Duration.ofSeconds(Math.min(15, Long.getLong("posthouse.scrub.seconds", 15)));
 
     private final String process;
     private final Path folder;

@@ -43,7 +43,9 @@ public record AuditService(Audit audit) implements Feature, OperatorSubmissions 
     public static final String WHAT = "audit-what";
     public static final String ACCOUNT = "audit-account";
 
-    private static final Duration UPKEEP_EVERY = Duration.ofMinutes(1);
+    /// Campaigns shorten it.
+    private static final Duration UPKEEP_EVERY =
+            Duration.ofSeconds(Math.min(60, Long.getLong("posthouse.scrub.seconds", 60)));
 
     /// Keeps the log in `audit/` of the node's folder.
     public AuditService(LocalNode node) {

@@ -54,7 +54,7 @@ public final class FaultEvidence {
     }
 
     /// Of a node's newest replica; -1 if it has none.
-    static int incarnation(ClusterStatus.VirtualServer server, String node) {
+    public static int incarnation(ClusterStatus.VirtualServer server, String node) {
         return server.replicas().stream()
                 .filter(replica -> replica.node().equals(node))
                 .mapToInt(ClusterStatus.Replica::incarnation)

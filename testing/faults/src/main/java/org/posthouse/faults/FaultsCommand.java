@@ -6,6 +6,7 @@ import org.posthouse.faults.accidents.AccidentsCampaign;
 import org.posthouse.faults.clients.KeptClients;
 import org.posthouse.faults.clients.RealClients;
 import org.posthouse.faults.containers.ContainersCampaign;
+import org.posthouse.faults.damage.DamageCampaign;
 import org.posthouse.faults.dav.DavCampaign;
 import org.posthouse.faults.flow.AcmeOrders;
 import org.posthouse.faults.flow.ContentScanning;
@@ -70,6 +71,7 @@ import picocli.CommandLine.Spec;
             NeighboursCampaign.class,
             FullDisk.class,
             SickDisks.class,
+            DamageCampaign.class,
             CatchUpCampaign.class,
             Machines.class,
             ContainersCampaign.class,

@@ -71,6 +71,7 @@ final class Release implements Callable<Integer> {
             "neighbours",
             "full-disk",
             "sick-disks",
+            "damage",
             "catch-up",
             "machines --minutes 60",
             "accidents",

@@ -32,6 +32,12 @@ class MoreCampaignsClusterTest {
     }
 
     @Test
+    void damage() throws IOException {
+        ShortForm.alone(possible("damage --seed 1 --servers 2 --rounds 1 --roles HEIR --moments STOPPED --harms FLIP"
+                + " --kinds image.json,.sst,.seg,secret-keys"));
+    }
+
+    @Test
     void grow() throws IOException {
         ShortForm.alone(possible("grow --rate 40"));
     }

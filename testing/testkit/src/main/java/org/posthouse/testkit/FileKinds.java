@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -20,7 +21,9 @@ public record FileKinds(List<Kind> all) {
     /// A row of the page.
     ///
     /// @param globs relative to a process' folder; those beside it begin with `../`
-    public record Kind(List<String> globs) {
+    /// @param checked the column "Checked by, when"
+    /// @param told the column "Who is told"
+    public record Kind(List<String> globs, String checked, String told) {
         public String name() {
             return globs.getFirst();
         }
@@ -37,13 +40,20 @@ public record FileKinds(List<Kind> all) {
     /// Reads the page of this checkout.
     public static FileKinds read() throws IOException {
         Path root = RunningCluster.launcher().orElseThrow(() -> new IOException("no checkout with " + PAGE + " found"));
-        return new FileKinds(Files.readAllLines(root.resolve(PAGE)).stream()
-                .filter(line -> line.startsWith("| `"))
-                .map(row -> new Kind(GLOB.matcher(row.split("\\|", 3)[1])
-                        .results()
-                        .map(glob -> glob.group(1))
-                        .toList()))
-                .toList());
+        List<Kind> all = new ArrayList<>();
+        for (String line : Files.readAllLines(root.resolve(PAGE))) {
+            if (line.startsWith("| `")) {
+                String[] cells = line.split(" \\| ", -1);
+                all.add(new Kind(
+                        GLOB.matcher(cells[0])
+                                .results()
+                                .map(glob -> glob.group(1))
+                                .toList(),
+                        cells[1].equals("the same") ? all.getLast().checked() : cells[1],
+                        cells[2]));
+            }
+        }
+        return new FileKinds(List.copyOf(all));
     }
 
     /// @param file relative to a process' folder
@@ -60,7 +70,8 @@ public record FileKinds(List<Kind> all) {
                 .toList();
     }
 
-    private static Path seenByProcess(Path file) {
+    /// @param file relative to the folder of a sample or a machine
+    public static Path seenByProcess(Path file) {
         return file.getNameCount() > 1
                         && PROCESS.matcher(file.getName(0).toString()).matches()
                 ? file.subpath(1, file.getNameCount())
@@ -68,7 +79,7 @@ public record FileKinds(List<Kind> all) {
     }
 
     /// Unlike [Files#walk], this does not fail if a file vanishes.
-    private static Stream<Path> below(File file) {
+    public static Stream<Path> below(File file) {
         return file.isFile()
                 ? Stream.of(file.toPath())
                 : Stream.ofNullable(file.listFiles()).flatMap(Stream::of).flatMap(FileKinds::below);
