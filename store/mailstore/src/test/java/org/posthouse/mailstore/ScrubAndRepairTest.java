@@ -59,6 +59,17 @@ final class ScrubAndRepairTest {
         assertThat(rig.corrupt).isEmpty();
     }
 
+    @Test
+    void aSnapshotNeedsNoOptionsFile() throws IOException {
+        rig.deliver(1);
+        try (var options = Files.newDirectoryStream(folder.resolve("index"), "OPTIONS-*")) {
+            Files.delete(options.iterator().next());
+        }
+        try (StoreSnapshot snapshot = StoreSnapshot.of(rig.group)) {
+            assertThat(snapshot.users()).hasSize(1);
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"5, false", "500, false", "5, true", "500, true"})
     void scrubbingFindsDamageInHeadersAndDeadRecordsToo(int offset, boolean dead) throws IOException {

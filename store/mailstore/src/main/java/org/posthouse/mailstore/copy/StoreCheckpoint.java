@@ -73,7 +73,8 @@ public final class StoreCheckpoint implements ReplicatedState.PendingCheckpoint 
         }
     }
 
-    /// RocksDB's manifest keeps growing and `CURRENT` may move on, so both are written as they were.
+    /// RocksDB's manifest keeps growing and `CURRENT` may move on, so both are written as they were. Nothing reads
+    /// its options file, whose damage would only stop snapshots or spoil them.
     private void linkIndex() throws IOException {
         for (String listed : indexFiles.files) {
             String name = listed.substring(1);
@@ -83,7 +84,7 @@ public final class StoreCheckpoint implements ReplicatedState.PendingCheckpoint 
                         "index/" + name,
                         index.damage().readManifest(file, Math.toIntExact(indexFiles.manifestFileSize)));
                 into.write("index/CURRENT", (name + "\n").getBytes(StandardCharsets.US_ASCII));
-            } else if (!name.equals("CURRENT")) {
+            } else if (!name.equals("CURRENT") && !name.startsWith("OPTIONS-")) {
                 into.link("index/" + name, file);
             }
         }
