@@ -103,7 +103,12 @@ final class DamageCase {
         boolean rewritten = moment == DamageMoment.RUNNING
                 ? !file.group().isEmpty() || file.name().matches("(agent/|tasks|known-nodes).*")
                 : moment == DamageMoment.KILLED && hitsBodies();
-        return rewritten && (!damaged.equals(extentNow()) || Files.notExists(watched.getParent()));
+        return rewritten && replaced();
+    }
+
+    /// Whether the damaged bytes are no longer there.
+    boolean replaced() throws IOException {
+        return !damaged.equals(extentNow()) || Files.notExists(watched.getParent());
     }
 
     /// Whether it is a key or a setting that has to be back as it was, and is not.

@@ -240,12 +240,11 @@ final class DamageVerdict {
         }
     }
 
-    /// Whether another case has ended the replica that this file serves.
-    private boolean givenUp(DamageCase one) {
-        return caseOf(one.file.group())
-                .map(this::outcome)
-                .filter(Set.of(Outcome.REBUILT, Outcome.RECOVERED, Outcome.RESCUED)::contains)
-                .isPresent();
+    /// Whether this file has gone with a replica that another case has ended.
+    private boolean givenUp(DamageCase one) throws IOException {
+        Outcome replica = caseOf(one.file.group()).map(this::outcome).orElse(Outcome.HARMLESS);
+        boolean renewed = replica == Outcome.REBUILT || replica == Outcome.RECOVERED;
+        return replica == Outcome.RESCUED || (renewed && one.replaced());
     }
 
     private void awaitHealing() throws IOException {
