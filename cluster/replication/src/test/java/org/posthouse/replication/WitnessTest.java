@@ -104,7 +104,7 @@ class WitnessTest {
             owner.restart();
             Wait.until("all to have it", () -> owner.ledger.count() == 61);
             assertThat(owner.ledger.copy()).isEqualTo(heir.ledger.copy());
-            assertThat(written()).as("nothing but a log").containsExactly("in_use.lock", "member");
+            assertThat(written()).as("nothing but a log").containsExactly("in_use.lock", "last-state", "member");
         }
     }
 
@@ -192,7 +192,8 @@ class WitnessTest {
             assertThat(witness.member.view().logStartIndex()).isEqualTo(position.index() + 1);
             assertThat(written())
                     .as("a mark, no state")
-                    .containsExactly("MANIFEST", "configuration", "in_use.lock", "member");
+                    .containsExactly(
+                            "MANIFEST", "MANIFEST.copy", "configuration", "in_use.lock", "last-state", "member");
             change(owner, owner.as(Member.Role.VOTER, 1), heir.as(Member.Role.VOTER, 1), witness.voter());
 
             // What it holds is enough for either to go on with it.

@@ -61,6 +61,12 @@ public final class DamageTroubles {
         return all;
     }
 
+    /// Whether any damage is not healed yet.
+    public static boolean anyLasts(List<Reading> processes) {
+        return processes.stream()
+                .anyMatch(process -> !in(process, Damage.State.DAMAGED).isEmpty());
+    }
+
     /// One line that counts the repairs, if there were any.
     public static Optional<String> repairs(List<Reading> processes) {
         String counts = processes.stream()

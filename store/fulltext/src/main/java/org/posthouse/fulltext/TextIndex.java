@@ -40,8 +40,11 @@ final class TextIndex implements AutoCloseable {
     /// Changes when documents are made in another way: what was made before is made anew.
     private static final String FORMAT = "3";
 
-    /// For operators. It says `pending 0` only once there is a commit.
+    /// For operators.
     private static final String PROGRESS = "progress";
+
+    /// An empty file that tells a lost commit from a crash before the first.
+    private static final String COMMITTED = "committed";
 
     private static final String FORMAT_KEY = "format";
     private static final String VOCABULARY = "vocabulary";
@@ -100,7 +103,7 @@ final class TextIndex implements AutoCloseable {
         }
         if (!committed.isEmpty()) {
             listCommit();
-        } else if (readProgress().endsWith("pending 0\n")) {
+        } else if (Files.exists(directory.getDirectory().resolve(COMMITTED))) {
             throw new IOException("its commit is missing");
         }
         this.readers = new ReaderManager(writer);
@@ -260,6 +263,7 @@ final class TextIndex implements AutoCloseable {
 
     private void listCommit() throws IOException {
         committedFiles = Set.copyOf(SegmentInfos.readLatestCommit(directory).files(true));
+        Files.write(directory.getDirectory().resolve(COMMITTED), new byte[0]);
     }
 
     /// The files of the last commit, which stay until the next.

@@ -338,7 +338,7 @@ class TextIndexTest {
             }
             try (TextIndex index = IndexedStore.open(texts)) {
                 index.commit(Map.of());
-                index.showProgress(0);
+                index.showProgress(5);
             }
             assertThat(log.entries()).isEmpty();
             Files.delete(texts.resolve("segments_1"));

@@ -15,6 +15,7 @@ import org.posthouse.cluster.directory.Providers;
 import org.posthouse.cluster.flow.EngineHealth;
 import org.posthouse.link.Authority;
 import org.posthouse.monitoring.Activity;
+import org.posthouse.monitoring.DamageTroubles;
 import org.posthouse.monitoring.Monitor;
 import org.posthouse.monitoring.Trouble;
 import org.posthouse.replication.health.DeniedFile;
@@ -241,6 +242,9 @@ public final class Troubles {
             return "Bring " + (missing.size() == 1 ? "" : "one of ") + names(missing)
                     + " back, with what is on its disk."
                     + (recoverable ? " Only if that is impossible: " + recover : "");
+        }
+        if (recoverable && DamageTroubles.anyLasts(Activity.in(status).processes())) {
+            return "First see what is said of damaged files below. If that does not help: " + recover;
         }
         if (recoverable) {
             return "Look at the logs and disks of those nodes. If the replicas are lost for good: " + recover;
