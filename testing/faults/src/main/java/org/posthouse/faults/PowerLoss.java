@@ -18,6 +18,7 @@ import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.PowerDisk;
 import org.posthouse.testkit.Processes;
 import org.posthouse.testkit.RunningSample;
+import org.posthouse.testkit.Wait;
 import org.posthouse.wire.damage.DamageLog;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -195,6 +196,8 @@ final class PowerLoss extends Campaign {
         lull().begin();
         report().fault(disk.restore(), "data that was not flushed is lost");
         long acknowledged = ledger().count(Ledger.Outcome.ACKNOWLEDGED);
+        Wait.until("the killed processes are gone", () -> all.values().stream()
+                .allMatch(pid -> ProcessHandle.of(pid).isEmpty()));
         cluster.up();
         return acknowledged;
     }

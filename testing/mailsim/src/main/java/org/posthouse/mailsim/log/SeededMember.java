@@ -29,6 +29,7 @@ import org.posthouse.replication.ReplicatedState;
 import org.posthouse.replication.ReplicationException;
 import org.posthouse.replication.ReplicationException.Kind;
 import org.posthouse.replication.snapshot.CatchUp;
+import org.posthouse.replication.snapshot.Manifest;
 
 /// An open replica. A thread of its node applies the entries that it has received, and tells the listener.
 public final class SeededMember implements GroupMember {
@@ -224,7 +225,7 @@ public final class SeededMember implements GroupMember {
         later(() -> {
             Path into = Files.createTempDirectory(folder, "snapshot");
             state.prepareCheckpoint();
-            var _ = state.checkpoint(into);
+            Files.write(into.resolve(Manifest.NAME), new Manifest(state.applied(), state.checkpoint(into)).encode());
             disk.snapshot = Optional.of(new Recovery.Snapshot(state.applied(), into));
             taken.complete(state.applied());
         });
