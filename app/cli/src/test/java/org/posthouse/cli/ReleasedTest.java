@@ -157,7 +157,8 @@ class ReleasedTest extends ReleasedFixture {
         "e4e38c6d, 25",
         "b6f98411, 26",
         "5b8911ec, 27",
-        "c7989283, 28"
+        "c7989283, 28",
+        "6f1a96c4, 28"
     })
     void aFullSampleOpensInPlaceAndContinuesItsBackup(String commit, int level) throws Exception {
         ClusterFolder folder = unpack(commit);
