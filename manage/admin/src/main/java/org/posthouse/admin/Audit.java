@@ -232,7 +232,7 @@ public final class Audit {
         files.rescan();
         fetch();
         files.prune(TrustedClock.earliest(clock).toEpochMilli());
-        scrubber.round(nodes.get());
+        scrubber.round(nodes.get(), TrustedClock.earliest(clock).toEpochMilli());
     }
 
     private void fetch() {

@@ -45,6 +45,7 @@ final class AuditFiles {
     private final Map<String, Long> shrunk = new HashMap<>();
 
     private final Flush flush;
+    private final AuditLengths noted;
 
     /// Forces a file to disk.
     interface Flush {
@@ -59,6 +60,8 @@ final class AuditFiles {
         this.flush = flush;
         this.folder = folder;
         this.shelfBytesMax = shelfBytesMax;
+        noted = new AuditLengths(folder);
+        lengths.putAll(noted.read());
         rescan();
     }
 
@@ -86,8 +89,11 @@ final class AuditFiles {
     }
 
     /// Returns the former lengths of the segments that have lost bytes since the last call.
-    synchronized Map<String, Long> takeShrunk() {
+    synchronized Map<String, Long> takeShrunk(long now) throws IOException {
+        noted.save(lengths());
         Map<String, Long> taken = new TreeMap<>(shrunk);
+        taken.keySet().retainAll(worthKeeping(shrunk, now)); // The last process may have pruned the others.
+
         shrunk.clear();
         return taken;
     }

@@ -21,8 +21,8 @@ final class AuditScrubber {
     }
 
     /// Checks the next segments. What the other nodes have more must have been fetched.
-    synchronized void round(List<Link> nodes) throws IOException {
-        for (var before : files.takeShrunk().entrySet()) {
+    synchronized void round(List<Link> nodes, long now) throws IOException {
+        for (var before : files.takeShrunk(now).entrySet()) {
             Path file = files.file(before.getKey());
             if (files.length(before.getKey()) >= before.getValue()) {
                 DamageLog.repaired(file, "It was cut short or deleted, and was fetched from another node.");

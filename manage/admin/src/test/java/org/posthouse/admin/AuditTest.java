@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -255,5 +256,20 @@ class AuditTest {
         files.write(name, 1, new byte[] {2});
         assertThat(syncs).containsExactly(1L, 2L, 2L);
         assertThat(files.read(name, 0)).containsExactly(1, 2);
+    }
+
+    @Test
+    void whatWasCutWhileTheNodeWasStoppedIsReportedOnce() throws IOException {
+        Supplier<Audit> start = () -> new Audit(folder.resolve("n1"), Audit.SHELF_BYTES_MAX, List::of, cluster);
+        Audit first = start.get();
+        record(first, "api", "quota=2");
+        first.maintain();
+        Path file = folder.resolve("n1").toFile().listFiles()[0].toPath();
+        Files.writeString(file, Files.readString(file).substring(0, 20));
+        try (DamageLog log = DamageLog.open(folder)) {
+            start.get().maintain();
+            start.get().maintain();
+            assertThat(log.entries()).map(Damage::state).containsExactly(Damage.State.LOST);
+        }
     }
 }

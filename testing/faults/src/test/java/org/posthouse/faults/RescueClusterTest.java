@@ -140,7 +140,7 @@ class RescueClusterTest {
                         "sh", "-ec", String.join("\n", lines).replace("/mnt", folder.toString()))
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
-        builder.environment().put("PATH", ManualPage.ROOT + ":" + System.getenv("PATH"));
+        builder.environment().merge("PATH", ManualPage.ROOT.toString(), (rest, root) -> root + ":" + rest);
         builder.environment().put("POSTHOUSE_DIR", node.folder().toString());
         builder.environment().put("POSTHOUSE_NO_BUILD", "1");
         Process shell = builder.start();

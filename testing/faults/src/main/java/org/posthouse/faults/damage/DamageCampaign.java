@@ -1,6 +1,7 @@
 package org.posthouse.faults.damage;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
@@ -209,7 +210,7 @@ public final class DamageCampaign extends Campaign {
                 byte[] content = Files.readAllBytes(file.path());
                 List<Harm> possible =
                         harms.stream().filter(harm -> harm.fits(content)).toList();
-                if (!possible.isEmpty()) {
+                if (!possible.isEmpty() && !hasLostLines(file, content)) {
                     cases.add(new DamageCase(file, content, possible.get(own.nextInt(possible.size())), moment, own));
                     coverage.count(file);
                 }
@@ -218,5 +219,13 @@ public final class DamageCampaign extends Campaign {
             }
         }
         return cases;
+    }
+
+    /// Whether an earlier round has cost an audit log some lines. More damage to those would lose nothing.
+    private static boolean hasLostLines(TargetFile file, byte[] content) {
+        return file.name().startsWith("audit/")
+                && new String(content, StandardCharsets.ISO_8859_1)
+                        .lines()
+                        .anyMatch(line -> line.startsWith("#") || !line.endsWith("\"}"));
     }
 }

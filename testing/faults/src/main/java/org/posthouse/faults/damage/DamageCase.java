@@ -75,7 +75,7 @@ final class DamageCase {
             case "status, unless it looks as after a crash" ->
                 file.name().endsWith("CURRENT") || (deleted && file.name().contains("MANIFEST"));
             case "status, unless deleted while stopped" -> running || !deleted;
-            case "status, unless it was cut or deleted while the node was stopped" ->
+            case "status, unless a stopped node lost only its last minute" ->
                 running || harm == Harm.FLIP || harm == Harm.ZERO;
             default -> throw new IllegalStateException(FileKinds.PAGE + " has an unknown promise: " + told);
         };

@@ -1,0 +1,43 @@
+package org.posthouse.admin;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.posthouse.wire.AtomicFiles;
+import org.posthouse.wire.JsonMappers;
+
+/// The lengths of the audit log's segments at the last scrub, in a file beside their folder. They show what was cut or
+/// deleted while the node was stopped. The file is never synced, and is ignored unless its checksum is right.
+final class AuditLengths {
+    private final Path file;
+    private Map<String, Long> saved = Map.of();
+
+    private record Stored(Map<String, Long> lengths) {}
+
+    AuditLengths(Path folder) {
+        file = folder.resolveSibling(folder.getFileName() + "-lengths");
+    }
+
+    Map<String, Long> read() {
+        try {
+            String line = Files.readString(file);
+            saved = AuditLines.intact(line)
+                    ? JsonMappers.DATA.readValue(line, Stored.class).lengths()
+                    : Map.of();
+            return saved;
+        } catch (IOException _) {
+            return Map.of();
+        }
+    }
+
+    void save(Map<String, Long> lengths) throws IOException {
+        if (!lengths.equals(saved)) {
+            String line = AuditLines.sealed(JsonMappers.DATA.writeValueAsString(new Stored(lengths)));
+            AtomicFiles.write(file, line.getBytes(UTF_8), AtomicFiles.Sync.NONE);
+            saved = lengths;
+        }
+    }
+}
