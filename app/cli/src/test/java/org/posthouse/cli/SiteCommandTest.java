@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -188,6 +189,10 @@ class SiteCommandTest {
                     "the copy on " + node,
                     () -> applied(node, server) >= written
                             && posthouse(0, "n1", "site list").contains(server + " on " + node + ": up to date"));
+            Path saved = folder.resolve(node).resolve("node/agent/far-copy.json");
+            Wait.until(
+                    node + " to save the time",
+                    () -> Files.exists(saved) && Files.readString(saved).matches("(?s).*\\d{13}.*"));
         }
         assertThat(posthouse(0, "n1", "site list")).doesNotContain("no copy yet");
     }

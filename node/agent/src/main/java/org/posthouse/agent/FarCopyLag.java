@@ -32,6 +32,7 @@ final class FarCopyLag {
     private Map<String, Track> tracks = new HashMap<>();
     private SortedMap<String, Long> saved = new TreeMap<>();
     private long savedAt;
+    private long completeCopies;
 
     /// The owner's commit index, and when it was first and last seen there.
     private record Sample(long committed, long firstMillis, long lastMillis) {}
@@ -118,15 +119,17 @@ final class FarCopyLag {
                 : Math.max(0, now - track.missing.getFirst().firstMillis());
     }
 
-    /// Writes down this node's own copies, every few seconds. For one thread.
+    /// Writes down this node's own copies: every few seconds, and as soon as one is first complete. For one thread.
     void save(long now) {
-        if (Math.abs(now - savedAt) < SAVE_EVERY_MILLIS) {
+        SortedMap<String, Long> own = own();
+        long complete = own.values().stream().filter(at -> at > 0).count();
+        if (complete <= completeCopies && Math.abs(now - savedAt) < SAVE_EVERY_MILLIS) {
             return;
         }
-        SortedMap<String, Long> own = own();
         try {
             if (!own.isEmpty() && !own.equals(saved)) {
                 savedAt = now;
+                completeCopies = complete;
                 // A replica that has heard nothing since this process started is still as complete as it was.
                 SortedMap<String, Long> before = read(folder);
                 SortedMap<String, Long> all = new TreeMap<>(own);

@@ -84,6 +84,15 @@ class FarCopyLagTest {
     }
 
     @Test
+    void theFirstCompleteMomentIsSavedAtOnceAndLaterOnesEveryFewSeconds() {
+        FarCopyLag lag = new FarCopyLag(folder, "far");
+        observe(lag, 100, 0, 10, 5);
+        observe(lag, 101, 0, 10, 10);
+        observe(lag, 102, 0, 10, 10);
+        assertThat(FarCopyLag.completeAt(folder, "vs1", "far", 1)).isEqualTo(101_000);
+    }
+
+    @Test
     void theFarNodeRemembersWhenItWasLastCompleteAcrossARestart() {
         FarCopyLag lag = new FarCopyLag(folder, "far");
         observe(lag, 100, 0, 10, 10);
