@@ -111,10 +111,19 @@ public final class RaftMeta {
                 throw new DamagedReplicaException(file + " holds no configuration, nor does the log");
             } else if (mend && known.isEmpty()) {
                 Files.delete(file); // Ratis finds all configurations in the log.
+            } else if (mend && isFromSnapshotNotice(read(file), known.get())) {
+                AtomicFiles.write(file, known.get().toByteArray());
             } else if (mend) {
                 replace(file, known.get().toByteArray(), "It was written anew.");
             }
         }
+    }
+
+    /// Ratis rewrites the file without a term when a leader tells this member to install a snapshot. That is no damage.
+    private static boolean isFromSnapshotNotice(Optional<LogEntryProto> found, LogEntryProto known) {
+        return found.isPresent()
+                && found.get().getTerm() == 0
+                && found.get().getConfigurationEntry().equals(known.getConfigurationEntry());
     }
 
     /// A later configuration differs in more than its index, and a flipped bit changes only one of the two.

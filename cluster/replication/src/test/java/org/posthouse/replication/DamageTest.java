@@ -215,6 +215,21 @@ class DamageTest {
         }
     }
 
+    /// As Ratis leaves it when a member is killed while it fetches a snapshot.
+    @Test
+    void aConfigurationWithoutATermIsNoDamage() throws IOException {
+        try (TestCluster cluster = stopped(Node::stop);
+                DamageLog told = DamageLog.open(folder)) {
+            Path current = cluster.node("n1").current();
+            var applied = RaftMeta.configuration(current).orElseThrow();
+            Files.write(
+                    current.resolve("raft-meta.conf"),
+                    applied.toBuilder().clearTerm().build().toByteArray());
+            opensAgain(cluster, 300);
+            assertThat(told.entries()).isEmpty();
+        }
+    }
+
     @Test
     void aLogThatEndsBeforeWhatWasAppliedStopsTheGroup() throws IOException {
         try (TestCluster cluster = new TestCluster(folder).formed(1)) {

@@ -3,6 +3,7 @@ package org.posthouse.faults;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.posthouse.testkit.ClusterStatus;
@@ -70,7 +71,7 @@ final class ReleaseUpgrade {
         for (ReplicaProbe replica : replicas.all()) {
             // Otherwise unnoticed, since every node that exits is started again.
             report.expect(replica.logLines("OutOfMemoryError") == 0, "%s never ran out of memory", replica.node());
-            replicas.expectReadable(replica);
+            replicas.expectReadable(replica, List.of());
         }
         Ledger.Verdict verdict = campaign.expectKept(cluster, campaign.ledger());
         report.expect(verdict.sent(Ledger.Outcome.REFUSED_FOR_GOOD) == 0, "no message was refused with 5xx");

@@ -11,9 +11,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.testkit.MachineCluster;
-import org.posthouse.wire.damage.DamageLog;
 
 /// Looks at one machine's replica of `vs1` from outside: its status, its files and its node's log.
 public record ReplicaProbe(MachineCluster cluster, String node) {
@@ -66,8 +66,12 @@ public record ReplicaProbe(MachineCluster cluster, String node) {
         throw new IOException(node + " has no log of " + SERVER);
     }
 
-    boolean foundDamage() {
-        return Files.exists(path(DamageLog.FILE));
+    /// How many reports of damage its log has, apart from those about these files.
+    long damageReports(List<Path> except) throws IOException {
+        String others = except.stream()
+                .map(file -> "(?!" + Pattern.quote(file.toString()) + ")")
+                .collect(Collectors.joining());
+        return logLines("DamageLog - " + others + ".* (is|was) damaged");
     }
 
     /// Oldest first. Only the last may be open.

@@ -3,6 +3,7 @@ package org.posthouse.faults;
 import static org.posthouse.faults.ReplicaProbe.SERVER;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -78,7 +79,9 @@ public final class ThreeReplicas {
     }
 
     /// Has a replica serve every message. It must find none damaged, even if it could repair that.
-    public void expectReadable(ReplicaProbe replica) throws IOException {
+    ///
+    /// @param flipped the files that the campaign damaged earlier; a report about any other is a false alarm
+    public void expectReadable(ReplicaProbe replica, List<Path> flipped) throws IOException {
         String damaged = "is damaged on this replica";
         long before = replica.logLines(damaged);
         moveTo(replica);
@@ -89,7 +92,8 @@ public final class ThreeReplicas {
                         "%s serves all %d messages from its own disk",
                         replica.node(),
                         verdict.found());
-        campaign.report().expect(!replica.foundDamage(), "%s has found no damage", replica.node());
+        campaign.report()
+                .expect(replica.damageReports(flipped) == 0, "%s raised no false alarm of damage", replica.node());
     }
 
     /// Polls at a steady pace, to catch a copy in the middle. An error counts as "not yet".

@@ -82,7 +82,7 @@ public final class CatchUpCampaign extends Campaign {
             description = "How long space is lacking. Default: ${DEFAULT-VALUE}.")
     private int waitSeconds;
 
-    private final Map<ReplicaProbe, Integer> flips = new HashMap<>();
+    private final Map<ReplicaProbe, List<Path>> flips = new HashMap<>();
 
     /// The faults of the present round that missed their aim.
     private final List<String> missed = new ArrayList<>();
@@ -127,7 +127,7 @@ public final class CatchUpCampaign extends Campaign {
                 replicas.moveTo(replica);
                 readUntilRepaired(replica);
             }
-            replicas.expectReadable(replica);
+            replicas.expectReadable(replica, flips.getOrDefault(replica, List.of()));
         }
         Ledger.Verdict verdict = expectKept(cluster, ledger());
         report().expect(verdict.sent(Ledger.Outcome.REFUSED_FOR_GOOD) == 0, "no message was refused with 5xx");
@@ -204,8 +204,9 @@ public final class CatchUpCampaign extends Campaign {
             await("the missed log is purged", () -> purged(index));
         }
         if (round.has(Part.FLIP, Part.REPAIRED)) {
-            report().say("flipped a bit in %s", owner.flipBit(older));
-            flips.merge(owner, 1, Integer::sum);
+            Path flipped = owner.flipBit(older);
+            report().say("flipped a bit in %s", flipped);
+            flips.computeIfAbsent(owner, _ -> new ArrayList<>()).add(flipped);
         }
         if (round.has(Part.REPAIRED)) {
             readUntilRepaired(owner);
@@ -240,7 +241,7 @@ public final class CatchUpCampaign extends Campaign {
         await(owner.node() + " can read all mail", () -> !ReadBack.everything(cluster)
                 .isEmpty());
         long repairs = owner.logLines(REPAIRED);
-        report().expect(repairs <= flips.get(owner), "%s repaired nothing twice", owner.node());
+        report().expect(repairs <= flips.get(owner).size(), "%s repaired nothing twice", owner.node());
     }
 
     private void returnAndCatchUp(CatchUpRound round) throws IOException {
