@@ -91,7 +91,7 @@ final class Logs {
         for (Id voter : log.config().voters()) {
             SimNode node = world.nodes.get(voter.node());
             RaftDisk disk = node == null ? null : node.disk().groups.get(witness.group);
-            boolean there = disk != null && disk.self.equals(voter) && !disk.witness;
+            boolean there = disk != null && disk.self.equals(voter) && !disk.witness && !disk.setBack;
             Violation.unless(
                     !there || disk.forced() >= log.snapshot(),
                     Invariant.WITNESS_KEEPS_WHAT_IS_NEEDED,

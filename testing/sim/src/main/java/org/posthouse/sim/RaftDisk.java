@@ -21,6 +21,9 @@ final class RaftDisk {
     /// Whether it is a witness', which has no state.
     final boolean witness;
 
+    /// Whether a rollback took entries from it that others know it had.
+    boolean setBack;
+
     /// Whether the replica has found damage in its index that only a refill heals.
     boolean indexDamaged;
     private int snapshot;

@@ -100,11 +100,16 @@ final class RollbackFaults {
         if (calm || world.nodes.get(node.name) != node) {
             return;
         }
+        if (late.disk().groups.values().stream().anyMatch(RaftDisk::overLimit)) {
+            next(); // The witness has dropped entries, so this disk may hold their only copy.
+            return;
+        }
         world.tally.add("rolled-back disks");
         world.faults.cutPower(late, (int) OWNER_LATE_MILLIS);
         world.faults.cutPower(node, 200);
         world.story.tell(() -> "*** " + node + " is set back to a snapshot");
         snapshot.setBack = true;
+        snapshot.groups.values().forEach(replica -> replica.setBack = true);
         node.replaceDisk(snapshot);
         world.time.after(OWNER_LATE_MILLIS + REFILL_MILLIS, this::next);
     }

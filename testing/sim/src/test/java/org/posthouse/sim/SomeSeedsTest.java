@@ -15,6 +15,13 @@ class SomeSeedsTest {
     }
 
     @Test
+    void rollbacksBesideAWitnessHold() {
+        assertHold(1_798_996_416_028L, 1);
+        assertHold(1_798_996_416_112L, 1);
+        assertHold(1_798_996_686_004L, 1);
+    }
+
+    @Test
     void freshSeedsHold() {
         assertHold(Instant.now().getEpochSecond() * 1_000, 120);
     }
