@@ -471,7 +471,11 @@ final class RaftMember {
     /// @param request without entries, its previous one being that of the snapshot
     /// @param before entries up to that
     void onBeginBehind(Append request, List<RaftEntry> before) {
-        if (request.term() < disk.term() || node.diskHangs() || node.disk().full) {
+        if (request.term() < disk.term()) {
+            onAppend(request); // Refused with the later term, as Ratis does.
+            return;
+        }
+        if (node.diskHangs() || node.disk().full) {
             return;
         }
         if (request.term() > disk.term() || leading != null || ballot != null) {

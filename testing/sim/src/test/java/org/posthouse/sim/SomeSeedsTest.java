@@ -22,6 +22,11 @@ class SomeSeedsTest {
     }
 
     @Test
+    void aWitnessInALaterTermCatchesUp() {
+        assertHold(1_798_996_736_118L, 1);
+    }
+
+    @Test
     void freshSeedsHold() {
         assertHold(Instant.now().getEpochSecond() * 1_000, 120);
     }
