@@ -106,7 +106,7 @@ record Recovering(Installation installation, NodeSetup setup, NodeRecovery recov
                 text.append(recovery.damagedLog(group)
                         .map(what -> "- " + group + " goes on from its store, because its log is damaged: " + what
                                 + ". Afterwards 'posthouse status' names the entries that the store lacked."
-                                + " LOST is also what only the lost nodes had.\n")
+                                + " Anything that only the lost nodes had is LOST too.\n")
                         .orElseGet(() -> kept(group, held, now)));
             }
         });

@@ -60,7 +60,7 @@ public final class ClockKeeper {
         try {
             ClockFile.read(file).ifPresentOrElse(clock::resume, () -> {
                 save();
-                DamageLog.repaired(file, "It was written anew from this machine's clock.");
+                DamageLog.repaired(file, "It was rewritten from this machine's clock.");
             });
         } catch (NoSuchFileException _) {
             save();

@@ -134,7 +134,7 @@ public record GroupFolder(Path path, RaftGroupId id) {
                 && (Files.notExists(file) || !Arrays.equals(noted.get(), Files.readAllBytes(file)))
                 && !Recovery.isRenewing(this)) {
             AtomicFiles.write(file, noted.get());
-            DamageLog.repaired(file, "It was written anew.");
+            DamageLog.repaired(file, "It was rewritten.");
         }
     }
 

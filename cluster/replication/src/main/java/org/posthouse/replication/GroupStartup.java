@@ -97,7 +97,7 @@ record GroupStartup(GroupName group, GroupFolder folder, Snapshots snapshots, Re
             log.finish();
             RaftMeta.copy(current, seen, to);
         });
-        DamageLog.repaired(folder.path(), "Its log was written anew, and nothing is lost: " + damage + ".");
+        DamageLog.repaired(folder.path(), "Its log was rewritten, and nothing is lost: " + damage + ".");
     }
 
     /// Opens the replica of a damaged log and takes a snapshot of it, from which a [Recovery] goes on.

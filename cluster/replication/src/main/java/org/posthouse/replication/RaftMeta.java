@@ -114,7 +114,7 @@ public final class RaftMeta {
             } else if (mend && isFromSnapshotNotice(read(file), known.get())) {
                 AtomicFiles.write(file, known.get().toByteArray());
             } else if (mend) {
-                replace(file, known.get().toByteArray(), "It was written anew.");
+                replace(file, known.get().toByteArray(), "It was rewritten.");
             }
         }
     }

@@ -127,7 +127,7 @@ final class ImageChecks implements AutoCloseable {
             moves.request(); // A fork looks the same.
             cluster.outvoted(member);
         } catch (IOException e) {
-            LOG.error("Cannot give up this node's damaged image, will retry: {}", e.toString());
+            LOG.error("Cannot discard this node's damaged directory, will retry: {}", e.toString());
         }
     }
 

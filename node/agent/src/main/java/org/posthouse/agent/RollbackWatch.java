@@ -97,7 +97,7 @@ final class RollbackWatch implements LinkListener, PeerGate, AutoCloseable {
             Stored stored = Json.read(bytes, Stored.class);
             return stored.cluster().equals(cluster()) ? stored.saved() : RollbackMachine.Saved.EMPTY;
         } catch (IOException e) {
-            DamageLog.lost(file, "The history of this node's runs begins anew.");
+            DamageLog.lost(file, "This node's run history was reset.");
             return RollbackMachine.Saved.EMPTY;
         }
     }

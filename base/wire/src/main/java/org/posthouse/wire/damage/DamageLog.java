@@ -170,7 +170,7 @@ public final class DamageLog implements AutoCloseable {
                     .toList();
             saved = true;
         } catch (IOException e) {
-            LOG.warn("{} cannot be read, and begins anew: {}", file, e.getMessage());
+            LOG.warn("Cannot read {}, starting a new one: {}", file, e.getMessage());
             add(new Damage(FILE, State.REPAIRED, "Earlier reports of damage are only in the log now.", now()));
         }
     }

@@ -34,6 +34,7 @@ public final class StateNotes {
     private final AtomicBoolean busy = new AtomicBoolean();
     private volatile long noted = Long.MIN_VALUE;
     private boolean ended; // under this
+    private boolean failing; // under this
 
     /// @param member the text of the file `member`
     public StateNotes(
@@ -97,8 +98,12 @@ public final class StateNotes {
                             snapshots.configuration().or(() -> configurationAtStart))
                     .write(current);
             noted = progress;
+            failing = false;
         } catch (IOException | RuntimeException e) {
-            LOG.debug("Cannot note the state in {}, will retry", current, e);
+            if (!failing) {
+                LOG.info("Cannot update last-state or spare-log in {}, will retry: {}", current, e.toString());
+            }
+            failing = true;
         }
     }
 

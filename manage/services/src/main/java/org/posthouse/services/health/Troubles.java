@@ -244,7 +244,7 @@ public final class Troubles {
                     + (recoverable ? " Only if that is impossible: " + recover : "");
         }
         if (recoverable && DamageTroubles.anyLasts(Activity.in(status).processes())) {
-            return "First see what is said of damaged files below. If that does not help: " + recover;
+            return "Deal with the damaged files below first. If that does not help: " + recover;
         }
         if (recoverable) {
             return "Look at the logs and disks of those nodes. If the replicas are lost for good: " + recover;

@@ -34,7 +34,7 @@ public final class SegmentFiles {
                 }
             }
         } catch (IOException e) {
-            StorageGroup.LOG.warn("Cannot take {} back from a snapshot: {}", file, e.toString());
+            StorageGroup.LOG.warn("Cannot restore {} from a snapshot: {}", file, e.toString());
         }
     }
 
