@@ -100,8 +100,8 @@ final class HeldAddresses implements AutoCloseable {
         return new HeldAddresses(name, clients, Tool.REAL, new AddressGuard(GUARD_MILLIS), new HolderClock());
     }
 
-    /// Takes in what the nodes tell. They repeat it when a front end is heard again that was silent: it may have
-    /// answered for an address that is here now, so neighbours are told again.
+    /// Takes in what the nodes tell. They repeat it when a silent front end is heard again, or one releases an address:
+    /// it may have answered for an address that is here now, so neighbours are told again.
     void take(PublicAddresses.Told news) {
         lock.lock();
         try {

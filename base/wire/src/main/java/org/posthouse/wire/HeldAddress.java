@@ -25,6 +25,7 @@ public final class HeldAddress {
     private static final long DETECTION_MILLIS = 4_000;
     private static final long LOOK_MILLIS = 100;
     private static final long TELLING_MILLIS = 1_000;
+    private static final int ANNOUNCEMENTS = 3;
 
     private final String prefixed;
     private final String address;
@@ -172,7 +173,8 @@ public final class HeldAddress {
     }
 
     /// Tells neighbours that it is here: those who talked to its last holder must learn another hardware address.
-    /// Failing that they still do, later. Takes three seconds; does nothing if it was begun within the last second.
+    /// Failing that they still do, later. Takes three seconds, unless the address is given up first; does nothing if it
+    /// was begun within the last second.
     public void tellNeighbours() {
         long before = toldAt.get();
         long now = System.nanoTime();
@@ -182,16 +184,30 @@ public final class HeldAddress {
         }
         List<String> words = six
                 ? List.of("ndsend", address, device)
-                : List.of("arping", "-U", "-c", "3", "-w", "3", "-I", device, address);
+                : List.of("arping", "-U", "-c", "1", "-I", device, address);
         try {
-            Tool.Result result = tool.run(words);
-            // Nobody answers to an unsolicited announcement, which arping takes for a failure.
-            LOG.debug("{}: {}", String.join(" ", words), result);
+            // One packet for each run: a running arping would go on announcing an address that has moved away.
+            for (int sent = 0; sent < ANNOUNCEMENTS && isHeld(); sent++) {
+                long next = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TELLING_MILLIS);
+                Tool.Result result = tool.run(words);
+                // Nobody answers to an unsolicited announcement, which arping takes for a failure.
+                LOG.debug("{}: {}", String.join(" ", words), result);
+                LockSupport.parkNanos(next - System.nanoTime());
+            }
         } catch (IOException e) {
             LOG.warn(
                     "{}: cannot announce the address; neighbours will update when their caches expire: {}",
                     address,
                     e.getMessage());
+        }
+    }
+
+    private boolean isHeld() {
+        lock.lock();
+        try {
+            return held != 0;
+        } finally {
+            lock.unlock();
         }
     }
 

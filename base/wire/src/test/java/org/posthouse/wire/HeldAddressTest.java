@@ -26,6 +26,7 @@ class HeldAddressTest {
     private static final String THERE = "ph-there-" + ID;
     private static final String FOUR = "192.0.2.7/24";
     private static final String SIX = "2001:db8::7/64";
+    private static final String ELSEWHERE = "02:00:00:00:00:01";
 
     private final AtomicLong lease = new AtomicLong(4_000);
     private final List<HeldAddress> held = new ArrayList<>();
@@ -129,24 +130,34 @@ class HeldAddressTest {
 
     @Test
     void neighboursLearnWhereItIsNow() throws IOException {
-        must(
-                "ip",
-                "-n",
-                THERE,
-                "neigh",
-                "replace",
-                "192.0.2.7",
-                "lladdr",
-                "02:00:00:00:00:01",
-                "nud",
-                "stale",
-                "dev",
-                "ph0");
+        pointNeighbourElsewhere();
         open(FOUR).take(true);
-        Wait.until("the neighbour's entry is corrected", () -> !Tool.REAL
+        Wait.until("the neighbour's entry is corrected", () -> !neighbourEntry().contains(ELSEWHERE));
+    }
+
+    /// A late announcement would draw neighbours away from the next holder.
+    @Test
+    void announcementsEndWhenItIsGivenUp() throws IOException {
+        pointNeighbourElsewhere();
+        HeldAddress address = open(FOUR);
+        address.take(false);
+        Wait.until("the first announcement", () -> !neighbourEntry().contains(ELSEWHERE));
+        address.giveUp();
+        pointNeighbourElsewhere();
+        assertThat(succeeds("ip", "netns", "exec", THERE, "arping", "-c", "1", "-w", "3", "-I", "ph0", "192.0.2.7"))
+                .as("somebody answers for it within three seconds")
+                .isFalse();
+        assertThat(neighbourEntry()).contains(ELSEWHERE);
+    }
+
+    private static void pointNeighbourElsewhere() throws IOException {
+        must("ip", "-n", THERE, "neigh", "replace", "192.0.2.7", "lladdr", ELSEWHERE, "nud", "stale", "dev", "ph0");
+    }
+
+    private static String neighbourEntry() throws IOException {
+        return Tool.REAL
                 .run(List.of("ip", "-n", THERE, "neigh", "show", "192.0.2.7"))
-                .output()
-                .contains("02:00:00:00:00:01"));
+                .output();
     }
 
     @Test

@@ -40,7 +40,7 @@ final class FrontEndTable {
     private final LongSupplier millis;
     private final SortedMap<String, Heard> heard = new TreeMap<>(); // under this
     private final FrontEndRoutes routes = new FrontEndRoutes(); // under this
-    private volatile Runnable back = () -> {};
+    private volatile Runnable inDoubt = () -> {};
 
     private record Heard(Map<String, String> fields, Link from, long at, FrontEndProcesses processes) {
         private SortedSet<String> addresses(String field) {
@@ -66,9 +66,10 @@ final class FrontEndTable {
         this.millis = millis;
     }
 
-    /// @param what to do each time one is heard that is new or was missed
-    void whenBack(Runnable what) {
-        back = what;
+    /// @param what to do each time one is heard that is new, was missed or has released an address: until then it may
+    ///     have answered for an address that another one holds
+    void whenAddressesInDoubt(Runnable what) {
+        inDoubt = what;
     }
 
     /// Takes a [FrontEndHeartbeat].
@@ -80,7 +81,7 @@ final class FrontEndTable {
         long now = millis.getAsLong();
         Map<String, String> fields = new TreeMap<>(told);
         fields.replaceAll((_, said) -> LogText.escaped(said)); // operators' terminals show it
-        boolean missed;
+        boolean doubt;
         synchronized (this) {
             Heard before = heard.get(name);
             if (before == null && heard.size() >= FRONT_ENDS_MAX) {
@@ -88,12 +89,15 @@ final class FrontEndTable {
             }
             FrontEndProcesses processes = before == null ? new FrontEndProcesses() : before.processes;
             processes.heard(from.peerAddress(), fields.getOrDefault("pid", ""), now);
-            heard.put(name, new Heard(fields, from, now, processes));
+            Heard latest = new Heard(fields, from, now, processes);
+            heard.put(name, latest);
             routes.heard(name, told.get(FrontEndRoutes.FIELD), now);
-            missed = before == null || now - before.at > MISSED_AFTER_MILLIS;
+            doubt = before == null
+                    || now - before.at > MISSED_AFTER_MILLIS
+                    || !latest.addresses("holds").containsAll(before.addresses("holds"));
         }
-        if (missed) {
-            back.run();
+        if (doubt) {
+            inDoubt.run();
         }
     }
 

@@ -236,7 +236,7 @@ public final class NodeAgent implements AutoCloseable {
         validation.offer().register(services);
         services.registerVital(RouteAnnouncer.KIND, LinkServices::nodesAndFrontEnds, routes);
         LoginFailure.NOTICE.takenBy(this::passOn).register(services);
-        frontEnds.whenBack(routes::repeatAddresses);
+        frontEnds.whenAddressesInDoubt(routes::repeatAddresses);
         FrontEndHeartbeat.NOTICE.takenBy(frontEnds::hear).register(services);
         ControlServices.register(services, cluster, status, authority(), () -> submissions);
     }

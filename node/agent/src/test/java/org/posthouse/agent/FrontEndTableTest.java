@@ -71,7 +71,7 @@ class FrontEndTableTest {
     @Test
     void tellsWhenOneIsBackThatWasMissed() {
         AtomicInteger times = new AtomicInteger();
-        table.whenBack(times::incrementAndGet);
+        table.whenAddressesInDoubt(times::incrementAndGet);
         Map<String, String> beat = Map.of("name", "f1");
         hear("front-end:f1", beat);
         now += 150;
@@ -80,6 +80,19 @@ class FrontEndTableTest {
         now += 700;
         hear("front-end:f1", beat);
         assertThat(times).hasValue(2);
+    }
+
+    /// It may learn seconds after its return that its address has moved, and answers for it until then.
+    @Test
+    void tellsWhenOneHasReleasedAnAddress() {
+        AtomicInteger times = new AtomicInteger();
+        hear("front-end:f1", Map.of("name", "f1", "holds", "192.0.2.7"));
+        table.whenAddressesInDoubt(times::incrementAndGet);
+        hear("front-end:f1", Map.of("name", "f1", "holds", "192.0.2.7,192.0.2.8"));
+        assertThat(times).hasValue(0);
+        hear("front-end:f1", Map.of("name", "f1", "holds", "192.0.2.8"));
+        hear("front-end:f1", Map.of("name", "f1", "holds", "192.0.2.8"));
+        assertThat(times).hasValue(1);
     }
 
     @Test
