@@ -3,6 +3,7 @@ package org.posthouse.faults;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -65,6 +66,12 @@ final class Starve extends Campaign {
         return minutes > 0;
     }
 
+    /// As root, nodes would take precedence, and stress-ng would be the one that starves.
+    @Override
+    public RunningSample.Layout layout() {
+        return super.layout().with("POSTHOUSE_NODE_JAVA_OPTS", "-Dposthouse.priority.keep=true");
+    }
+
     @Override
     public void run() throws IOException {
         RunningSample cluster = start(layout());
@@ -88,6 +95,12 @@ final class Starve extends Campaign {
                     .mapToLong(hog -> Processes.cpuMillis(hog.pid()))
                     .sum();
             report().fault(used >= minutes * STRESS_MILLIS_PER_MINUTE_MIN, "stress-ng computed for %d ms", used);
+            List<Integer> nice = begun.nodes().stream()
+                    .map(node -> Processes.nice(node.pid()))
+                    .distinct()
+                    .toList();
+            int own = Processes.nice(stress.pid());
+            report().fault(nice.equals(List.of(own)), "nodes ran at nice %s, stress-ng at %d", nice, own);
             running.stop();
             report().say("refusals: %s", running.refusals());
         } finally {

@@ -152,13 +152,21 @@ public final class Processes {
 
     /// @param field of proc(5) that has the time in user mode; the next has that in the kernel
     private static long cpuMillis(long pid, int field) {
-        String stat = read(PROC.resolve(Long.toString(pid)).resolve("stat")).orElse("");
-        if (stat.isEmpty()) {
-            return 0;
-        }
-        // Counted from the state, which is field 3.
-        String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
-        return (Long.parseLong(fields[field - 3]) + Long.parseLong(fields[field - 2])) * MILLIS_PER_TICK;
+        return (stat(pid, field) + stat(pid, field + 1)) * MILLIS_PER_TICK;
+    }
+
+    /// The nice value of the process; 0 if it is gone.
+    public static int nice(long pid) {
+        return (int) stat(pid, 19);
+    }
+
+    /// @param field as proc(5) counts them
+    private static long stat(long pid, int field) {
+        return read(PROC.resolve(Long.toString(pid)).resolve("stat"))
+                // Counted from the state, which is field 3.
+                .map(stat -> Long.parseLong(
+                        stat.substring(stat.lastIndexOf(')') + 2).split(" ")[field - 3]))
+                .orElse(0L);
     }
 
     /// How many threads the process has; 0 if it is gone.
