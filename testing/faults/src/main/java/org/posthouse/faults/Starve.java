@@ -78,7 +78,8 @@ final class Starve extends Campaign {
         Ledger ledger = new Ledger();
         ClusterStatus begun = awaitSafe(cluster);
         Map<String, String> epochs = epochs(begun);
-        Process stress = new ProcessBuilder(STRESS.toString(), "--cpu", Integer.toString(hogs), "--timeout", "0")
+        String timeout = Long.toString(limit().toSeconds()); // in case this process is killed
+        Process stress = new ProcessBuilder(STRESS.toString(), "--cpu", Integer.toString(hogs), "--timeout", timeout)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
