@@ -328,6 +328,19 @@ class PhoneSendingTest {
         assertThat(fixture.rows(user, "Drafts")).isEmpty();
     }
 
+    /// The client that removed it may have sent it.
+    @Test
+    void aDraftThatAnotherClientRemovedIsNotSent() throws IOException {
+        PhoneFolder drafts = phone.folder(3).settle();
+        String id = drafts.sync(newDraft("One", "")).text("ServerId");
+        var _ = fixture.execute(new Action.Remove(fixture.mailboxId(user, "Drafts"), UidSet.range(1, 99)));
+
+        PhoneXml answer = drafts.sync(edit(id, "", "<Email2:Send/>"));
+
+        assertThat(answer.text("Responses/Change/Status")).isEqualTo("8");
+        assertThat(fixture.messages(colleague, "INBOX")).isEmpty();
+    }
+
     /// The owner dies before or after each of its writes. The front end or the phone then repeats the request.
     @Test
     void noLossOfAnOwnerSendsOrStoresAnythingTwice() throws IOException {
