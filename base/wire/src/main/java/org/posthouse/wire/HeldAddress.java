@@ -173,7 +173,8 @@ public final class HeldAddress {
     }
 
     /// Tells neighbours that it is here: those who talked to its last holder must learn another hardware address.
-    /// Failing that they still do, later. Takes three seconds, unless the address is given up first; does nothing if it
+    /// Failing that they still do, later. Takes three seconds, unless the address is given up first; does nothing
+    // if it
     /// was begun within the last second.
     public void tellNeighbours() {
         long before = toldAt.get();
@@ -182,9 +183,8 @@ public final class HeldAddress {
                 || !toldAt.compareAndSet(before, now)) {
             return;
         }
-        List<String> words = six
-                ? List.of("ndsend", address, device)
-                : List.of("arping", "-U", "-c", "1", "-I", device, address);
+        List<String> words =
+                six ? List.of("ndsend", address, device) : List.of("arping", "-U", "-c", "1", "-I", device, address);
         try {
             // One packet for each run: a running arping would go on announcing an address that has moved away.
             for (int sent = 0; sent < ANNOUNCEMENTS && isHeld(); sent++) {

@@ -164,8 +164,8 @@ public final class Processes {
     private static long stat(long pid, int field) {
         return read(PROC.resolve(Long.toString(pid)).resolve("stat"))
                 // Counted from the state, which is field 3.
-                .map(stat -> Long.parseLong(
-                        stat.substring(stat.lastIndexOf(')') + 2).split(" ")[field - 3]))
+                .map(stat ->
+                        Long.parseLong(stat.substring(stat.lastIndexOf(')') + 2).split(" ")[field - 3]))
                 .orElse(0L);
     }
 
