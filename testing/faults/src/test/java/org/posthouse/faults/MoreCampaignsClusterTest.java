@@ -149,6 +149,21 @@ class MoreCampaignsClusterTest {
     }
 
     @Test
+    void badInput() throws IOException {
+        ShortForm.alone(possible("bad-input --repeats 1"));
+    }
+
+    @Test
+    void fullDisk() throws IOException {
+        ShortForm.alone(possible("full-disk"));
+    }
+
+    @Test
+    void large() throws IOException {
+        ShortForm.alone(possible("large --seconds 5 --repeats 1"));
+    }
+
+    @Test
     void soak() throws IOException {
         ShortForm.alone(possible("soak --minutes 0 --memory-every 1"));
     }
