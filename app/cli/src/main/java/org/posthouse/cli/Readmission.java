@@ -34,7 +34,7 @@ final class Readmission {
     /// reports a new address itself, as every node does.
     ///
     /// @throws IOException if a member comes with other ports, or with an address that the cluster cannot follow
-    // yet
+    ///     yet
     static String host(ClusterImage image, String node, Admitting.NodeClaims claims) throws IOException {
         Node member = image.nodes().get(node);
         if (member == null) {

@@ -174,8 +174,7 @@ public final class HeldAddress {
 
     /// Tells neighbours that it is here: those who talked to its last holder must learn another hardware address.
     /// Failing that they still do, later. Takes three seconds, unless the address is given up first; does nothing
-    // if it
-    /// was begun within the last second.
+    /// if it was begun within the last second.
     public void tellNeighbours() {
         long before = toldAt.get();
         long now = System.nanoTime();

@@ -129,7 +129,7 @@ public record Declaration(Class<?> type, Op op, List<Argument> arguments) {
     /// `Optional` or list, `false`, and an empty string outside an `Optional`.
     ///
     /// @throws IllegalArgumentException if an argument has a parser, because its value cannot be written as text
-    // again
+    ///     again
     public static ObjectNode jsonArguments(Object request) {
         ObjectNode arguments = JsonMappers.DATA.createObjectNode();
         for (RecordComponent each : request.getClass().getRecordComponents()) {

@@ -185,7 +185,7 @@ public final class Directory {
     /// With what a client makes its SCRAM proof. A user that does not exist has a salt too, always the same.
     ///
     /// @throws IOException if this node has no directory yet: with a wrong salt, the right password would be
-    // refused
+    ///     refused
     public ScramSalt salt(String name) throws IOException {
         awaitDirectory();
         Optional<User> user = user(local.get(), name);

@@ -42,7 +42,7 @@ record MailboxHandovers(List<String> destroyed, Map<String, String> names, Map<S
     /// None if the final state would not be valid: then each change is checked in turn.
     ///
     /// @param check throws [SetError] for a holder's update, or with no patch its destruction, that would be
-    // refused
+    ///     refused
     static MailboxHandovers of(Call call, MailAccount account, StandardSet set, Check check) {
         if (set.create().size() + set.update().size() + set.destroy().size() < 2) {
             return NONE;

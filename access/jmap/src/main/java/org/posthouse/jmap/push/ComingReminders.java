@@ -73,7 +73,7 @@ public final class ComingReminders {
     /// Returns the earliest first.
     ///
     /// @param readersZone for dates and floating times; by default the one that webmail has noted, or the
-    // calendar's
+    ///     calendar's
     public List<Reminder> at(Instant now, Optional<String> readersZone) {
         UserCollections collections = UserCollections.open(store, user, () -> now);
         String zone = readersZone

@@ -54,7 +54,7 @@ record SettleActions(Work work, Index.View before, MoveScope scope, MoveMark mar
     }
 
     /// A member's row has the UID from which its expunged messages have yet to be looked at, and goes when none is
-    // left.
+    /// left.
     void release() {
         Map<Long, List<Deletion>> deletions = PortableRows.deletions(before, scope.owner()).stream()
                 .collect(Collectors.groupingBy(Deletion::mailboxId));

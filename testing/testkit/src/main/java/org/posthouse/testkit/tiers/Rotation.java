@@ -20,7 +20,7 @@ final class Rotation {
 
     /// @param checksums of the source file of each entry's class
     /// @param passed for each turn, the number of the run in which it last passed; for each entry, its checksum
-    // then
+    ///     then
     Rotation(HeavyTests heavy, Map<String, String> checksums, Properties passed) {
         this.heavy = heavy;
         this.checksums = checksums;
