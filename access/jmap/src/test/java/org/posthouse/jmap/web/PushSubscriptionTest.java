@@ -193,9 +193,22 @@ class PushSubscriptionTest {
         assertThat(due).isEqualTo(later.toEpochMilli());
     }
 
+    @Test
+    void anItemTooCostlyToExpandIsNotPushedAndSpoilsNoOther() throws InterruptedException {
+        verified(client, "'PosthouseReminders'");
+        Instant soon = Instant.now().plusSeconds(2).truncatedTo(ChronoUnit.SECONDS);
+        remind("costly", soon.minus(Duration.ofDays(30)), "|RRULE:FREQ=SECONDLY;COUNT=9999999");
+        remind("plain", soon);
+        assertThat(nextChange().get("PosthouseReminders").asLong()).isEqualTo(soon.toEpochMilli());
+    }
+
     private void remind(String uid, Instant at) {
+        remind(uid, at, "");
+    }
+
+    private void remind(String uid, Instant at, String rule) {
         String event = DavTexts.event(
-                uid, "DTSTART:" + EventTimes.utc(at) + "|BEGIN:VALARM|ACTION:AUDIO|TRIGGER:PT0S|END:VALARM");
+                uid, "DTSTART:" + EventTimes.utc(at) + rule + "|BEGIN:VALARM|ACTION:AUDIO|TRIGGER:PT0S|END:VALARM");
         assertThat(client.dav("PUT", "/dav/calendars/" + client.user() + "/default/" + uid, event)
                         .statusCode())
                 .isEqualTo(201);

@@ -13,16 +13,20 @@ class ReminderRouteTest {
 
     private final WebClient client = WebClient.of(SharedWeb.WEB);
 
-    /// @param lines separated by `|`, and components by `&`; `<…>` is an alarm that shows
     private void put(String kind, String lines) {
-        String text = "BEGIN:VCALENDAR|VERSION:2.0|PRODID:x|BEGIN:%1$s|UID:a|%2$s|END:%1$s|END:VCALENDAR|"
-                .formatted(kind, lines.replace(" & ", "|END:%1$s|BEGIN:%1$s|UID:a|".formatted(kind)))
+        put("a", kind, lines);
+    }
+
+    /// @param lines separated by `|`, and components by `&`; `<…>` is an alarm that shows
+    private void put(String uid, String kind, String lines) {
+        String text = "BEGIN:VCALENDAR|VERSION:2.0|PRODID:x|BEGIN:%1$s|UID:%3$s|%2$s|END:%1$s|END:VCALENDAR|"
+                .formatted(kind, lines.replace(" & ", "|END:%1$s|BEGIN:%1$s|UID:%2$s|".formatted(kind, uid)), uid)
                 .replace("<", "|BEGIN:VALARM|ACTION:DISPLAY|DESCRIPTION:x|TRIGGER")
                 .replace(">", "|END:VALARM")
                 .replace(":ME", ":mailto:" + client.user())
                 .replaceAll("\\b(\\d\\dT\\d{4})\\b", "202701$100Z")
                 .replace("|", "\r\n");
-        assertThat(client.dav("PUT", "/dav/calendars/" + client.user() + "/default/a.ics", text)
+        assertThat(client.dav("PUT", "/dav/calendars/" + client.user() + "/default/" + uid + ".ics", text)
                         .statusCode())
                 .isEqualTo(201);
     }
@@ -84,5 +88,13 @@ class ReminderRouteTest {
     void anEndlessFloodIsCutOff() {
         put("VEVENT", "DTSTART:10T0800|RRULE:FREQ=MINUTELY;BYSECOND=0,20,40<:PT0S>");
         assertThat(reminders("UTC")).hasSize(200).startsWith("10T0800-10T0815");
+    }
+
+    /// With COUNT, every occurrence since the first must be counted.
+    @Test
+    void anItemTooCostlyToExpandGivesNoneAndSpoilsNoOther() {
+        put("a", "VEVENT", "DTSTART:01T0000|RRULE:FREQ=SECONDLY;COUNT=9999999<:PT0S>");
+        put("b", "VEVENT", "DTSTART:10T0900<:PT0S>");
+        assertThat(reminders("UTC")).containsExactly("10T0900-10T0915");
     }
 }
