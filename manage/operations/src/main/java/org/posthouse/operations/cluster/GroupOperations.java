@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.GroupState;
 import org.posthouse.cluster.FirstPlan.PlannedServer;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.change.Command.CreateGroup;
@@ -190,10 +191,13 @@ public final class GroupOperations {
     }
 
     private static Done want(Invocation call, String name, boolean online, Waiting waiting) throws IOException {
-        String state = online ? "online" : "offline";
+        GroupState state = online ? GroupState.ONLINE : GroupState.OFFLINE;
+        // A status shows what is heard. The next command is judged by the image, which follows a tick later.
         ClusterControl.Condition reached =
-                status -> StatusQuery.is(ClusterControl.virtualServer(status, name), "state", state);
-        return waiting.submit(call, new SetGroupWanted(name, online), WAIT_MAX, name + " to be " + state, reached);
+                status -> StatusQuery.is(ClusterControl.virtualServer(status, name), "state", state.text())
+                        && server(call.image(), name).state() == state;
+        String what = name + " to be " + state.text();
+        return waiting.submit(call, new SetGroupWanted(name, online), WAIT_MAX, what, reached);
     }
 
     @Op(
