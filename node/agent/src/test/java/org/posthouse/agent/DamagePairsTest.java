@@ -54,7 +54,15 @@ class DamagePairsTest {
                         pair(Kind.PLACES, 0, Kind.PLACES, 0),
                         pair(Kind.MAILBOX, 0, Kind.ROWS, 1),
                         pair(Kind.ENTRY, 0, Kind.ENTRY, 0),
-                        pair(Kind.LOG_END, 0, Kind.MAILBOX, 0)));
+                        pair(Kind.LOG_END, 0, Kind.MAILBOX, 0),
+                        pair(Kind.BODY, 0, Kind.BODY, 1),
+                        pair(Kind.BODY, 0, Kind.BODY, 0),
+                        pair(Kind.BODY, 0, Kind.PLACES, 1),
+                        pair(Kind.ENTRY, 0, Kind.BODY, 1),
+                        pair(Kind.APPLIED_ENTRY, 0, Kind.APPLIED_ENTRY, 1),
+                        pair(Kind.LOG_END, 0, Kind.LOG_END, 0),
+                        pair(Kind.PLACES, 0, Kind.ENTRY, 1),
+                        pair(Kind.MAILBOX, 0, Kind.MAILBOX, 1)));
     }
 
     @Test
@@ -67,7 +75,15 @@ class DamagePairsTest {
                         pair(Kind.APPLIED_ENTRY, 0, Kind.ENTRY, 1),
                         pair(Kind.ROWS, 0, Kind.ROWS, 0),
                         pair(Kind.MAILBOX, 0, Kind.MAILBOX, 0),
-                        pair(Kind.ENTRY, 0, Kind.ROWS, 1)));
+                        pair(Kind.ENTRY, 0, Kind.ROWS, 1),
+                        pair(Kind.ENTRY, 0, Kind.ENTRY, 0),
+                        pair(Kind.BODY, 0, Kind.BODY, 1),
+                        pair(Kind.BODY, 0, Kind.ENTRY, 1),
+                        pair(Kind.ROWS, 0, Kind.BODY, 1),
+                        pair(Kind.PLACES, 0, Kind.ROWS, 1),
+                        pair(Kind.LOG_END, 0, Kind.LOG_END, 1),
+                        pair(Kind.MAILBOX, 0, Kind.APPLIED_ENTRY, 1),
+                        pair(Kind.APPLIED_ENTRY, 0, Kind.PLACES, 1)));
     }
 
     @Test
