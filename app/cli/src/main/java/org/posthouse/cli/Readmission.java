@@ -53,7 +53,7 @@ final class Readmission {
 
     /// Without a majority, a node's state is the last that was agreed, and says nothing. A node that answers
     /// runs, even if its heartbeats are late.
-    private static boolean heard(JsonNode status, String node) {
+    static boolean heard(JsonNode status, String node) {
         boolean answers =
                 StatusQuery.named(status.path("nodes"), node).path("pid").asLong() > 0;
         return answers
