@@ -125,7 +125,10 @@ public enum Capability {
 
     ACTIVESYNC(29),
     /// Without it an owner would copy only mail, and not find a tenant's old server.
-    PROVIDER_IMPORT(29);
+    PROVIDER_IMPORT(29),
+
+    /// A forward says whether its user or an administrator has set it.
+    FORWARD_ORIGINS(30);
 
     private final int level;
 

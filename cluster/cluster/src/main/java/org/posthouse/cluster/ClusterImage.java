@@ -61,7 +61,7 @@ public record ClusterImage(
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = OmitDefault.class)
         Registry registry) {
     /// The feature level that this release writes and reads.
-    public static final int FEATURE_LEVEL = 29;
+    public static final int FEATURE_LEVEL = 30;
 
     /// Older lines of the history are dropped.
     public static final int HISTORY_ENTRIES_MAX = 1000;
