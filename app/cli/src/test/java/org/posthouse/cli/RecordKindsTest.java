@@ -51,7 +51,7 @@ class RecordKindsTest extends TenantFixture {
                     .toList()) {
                 try (Stream<Path> files = Files.walk(source)) {
                     for (Path file : files.filter(Files::isRegularFile).toList()) {
-                        if (Files.readString(file).contains("RecordKind<")) {
+                        if (Files.readString(file).matches("(?s).*(Record|Versioned)Kind<.*")) {
                             String name = source.relativize(file)
                                     .toString()
                                     .replace(".java", "")

@@ -36,7 +36,7 @@ public record Vacation(
             "vacation",
             new RecordCodec<>(Vacation::memo, Vacation::parse),
             RecordLifetime.PERMANENT,
-            new RecordRole.SpecialWay<>());
+            new RecordRole.SpecialWay<>("out-of-office reply"));
 
     public static final int SUBJECT_CHARS_MAX = 200;
     public static final int BODY_CHARS_MAX = 20_000;

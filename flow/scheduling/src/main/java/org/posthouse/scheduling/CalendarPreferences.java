@@ -23,7 +23,7 @@ public record CalendarPreferences(Filing filing, String calendar, SortedMap<Stri
                     "dav/preferences",
                     RecordCodec.json(CalendarPreferences.class),
                     RecordLifetime.PERMANENT,
-                    RecordRole.data())
+                    new RecordRole.Choice<>("calendar preferences"))
             .limit(UserCollections.SETTINGS_CHARS_MAX);
 
     /// Whose invitations are put into the calendar unasked, from most to least.

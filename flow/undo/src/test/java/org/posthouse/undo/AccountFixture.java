@@ -39,7 +39,7 @@ import org.posthouse.wire.Actor;
 /// Ann's account in a real store, with a laptop of hers and an intruder.
 abstract class AccountFixture {
     static final VersionedKind<Named> IDENTITIES =
-            new VersionedKind<>("jmap/identity/", Named.class, 10, 1000, RecordRole.data());
+            new VersionedKind<>("jmap/identity/", Named.class, 10, 1000, RecordRole.bookkeeping());
     static final Instant NOW = Instant.parse("2027-01-01T00:00:00Z");
 
     String ann;

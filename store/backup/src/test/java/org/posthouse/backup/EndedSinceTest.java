@@ -23,7 +23,7 @@ import org.posthouse.mailstore.records.RecordRole;
 /// A restore does not revive what was ended after the backup.
 class EndedSinceTest extends WithBackup {
     static final RecordKind<String> COLOURS = RecordKind.ofUser(
-            "colour/", RecordCodec.TEXT, RecordLifetime.PERMANENT, new RecordRole.Choice<>("coloured"));
+            "colour/", RecordCodec.TEXT, RecordLifetime.PERMANENT, new RecordRole.Choice<>("colours", "coloured"));
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})

@@ -58,7 +58,7 @@ class ItemRestoreTest extends WithBackup {
 
     @Test
     void onlyWhatIsMissingReturns() throws IOException {
-        var scripts = RecordKind.ofUser("script/", RecordCodec.TEXT, RecordLifetime.PERMANENT, RecordRole.data())
+        var scripts = RecordKind.ofUser("script/", RecordCodec.TEXT, RecordLifetime.PERMANENT, RecordRole.bookkeeping())
                 .in(node.store(), ANN);
         node.append(ANN, "INBOX", "hers");
         scripts.put("old", "discard;");

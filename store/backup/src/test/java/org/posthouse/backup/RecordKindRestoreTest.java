@@ -24,10 +24,14 @@ class RecordKindRestoreTest extends WithBackup {
     private static final Recipe SOUP = new Recipe("Soup", 20);
     private static final Recipe TEA = new Recipe("Tea", 3);
     private static final VersionedKind<Recipe> RECIPES =
-            new VersionedKind<>("recipe/", Recipe.class, 10, 1000, RecordRole.data());
+            new VersionedKind<>("recipe/", Recipe.class, 10, 1000, RecordRole.bookkeeping());
 
     private static Records<Recipe> notes(OneNode at, String user, RecordLifetime lifetime) {
-        return RecordKind.<Recipe>ofUser("note/", RecordCodec.json(Recipe.class), lifetime, RecordRole.data())
+        return RecordKind.<Recipe>ofUser(
+                        "note/",
+                        RecordCodec.json(Recipe.class),
+                        lifetime,
+                        lifetime == RecordLifetime.PERMANENT ? RecordRole.bookkeeping() : RecordRole.data())
                 .in(at.store(), user);
     }
 

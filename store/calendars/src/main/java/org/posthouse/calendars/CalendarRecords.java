@@ -20,12 +20,16 @@ public final class CalendarRecords {
                     "dav/collection/",
                     RecordCodec.json(CollectionSettings.class),
                     RecordLifetime.PERMANENT,
-                    RecordRole.data())
+                    new RecordRole.Content<>("calendars and contacts"))
             .limit(UserCollections.SETTINGS_CHARS_MAX);
 
     /// By the collection's key and the item's name.
     public static final VersionedKind<StoredItem> ITEMS = new VersionedKind<>(
-            "dav-item/", StoredItem.class, UserCollections.ITEMS_MAX, 2 * StoredItem.BYTES_MAX, RecordRole.data());
+            "dav-item/",
+            StoredItem.class,
+            UserCollections.ITEMS_MAX,
+            2 * StoredItem.BYTES_MAX,
+            new RecordRole.Content<>("calendars and contacts"));
 
     /// Under the empty key.
     static final RecordKind<Totals> TOTALS = derived("index/totals", RecordCodec.json(Totals.class));

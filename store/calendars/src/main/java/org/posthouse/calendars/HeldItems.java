@@ -21,11 +21,14 @@ import org.posthouse.mailstore.records.Records;
 /// up and end with its mail. A version is written before the change that loses it, and a repeat has the same key.
 public final class HeldItems {
     static final RecordKind<LostItem> VERSIONS = RecordKind.ofUser(
-            "dav/held/version/", RecordCodec.json(LostItem.class), RecordLifetime.PERMANENT, RecordRole.data());
+            "dav/held/version/",
+            RecordCodec.json(LostItem.class),
+            RecordLifetime.PERMANENT,
+            new RecordRole.Protection<>("events and contacts under a legal hold"));
 
     /// By the same keys, so that adding them up reads no text.
     static final RecordKind<Long> SIZES =
-            RecordKind.ofUser("dav/held/size/", RecordCodec.NUMBER, RecordLifetime.PERMANENT, RecordRole.data());
+            RecordKind.ofUser("dav/held/size/", RecordCodec.NUMBER, RecordLifetime.PERMANENT, RecordRole.bookkeeping());
 
     /// Under the empty key, once what could be undeleted at the start of the hold is preserved.
     static final RecordKind<String> BEGUN = CalendarRecords.derived("held/begun", RecordCodec.TEXT);

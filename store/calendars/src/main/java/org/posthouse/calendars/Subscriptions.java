@@ -37,7 +37,10 @@ public record Subscriptions(UserCollections owner) {
 
     /// By name.
     private static final RecordKind<Stored> SUBSCRIPTIONS = RecordKind.<Stored>ofUser(
-                    "dav/subscription/", RecordCodec.json(Stored.class), RecordLifetime.PERMANENT, RecordRole.data())
+                    "dav/subscription/",
+                    RecordCodec.json(Stored.class),
+                    RecordLifetime.PERMANENT,
+                    new RecordRole.Choice<>("calendar subscriptions"))
             .limit(UserCollections.SETTINGS_CHARS_MAX);
 
     private static final RecordKind<State> STATES = derived("feed/state/", RecordCodec.json(State.class));

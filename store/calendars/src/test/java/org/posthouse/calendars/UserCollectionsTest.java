@@ -42,7 +42,7 @@ class UserCollectionsTest extends CollectionsFixture {
         add(FIRST, "a");
         Records<String> head = collections()
                 .records(RecordKind.ofUser(
-                        "versioned/dav-item/", RecordCodec.TEXT, RecordLifetime.PERMANENT, RecordRole.data()));
+                        "versioned/dav-item/", RecordCodec.TEXT, RecordLifetime.PERMANENT, RecordRole.bookkeeping()));
         String[] numbers = head.get("").orElseThrow().split(" ");
         numbers[3] = Integer.toString(UserCollections.ITEMS_MAX - 1); // the count; storing them would take a minute
         head.put("", String.join(" ", numbers));

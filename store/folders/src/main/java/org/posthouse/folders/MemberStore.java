@@ -33,12 +33,15 @@ public final class MemberStore extends ForwardingStore {
     private static final String OTHER_USERS = "Other Users/";
 
     /// By name in IMAP, the UIDVALIDITY of the folder: a later one of the same name is subscribed again.
-    public static final RecordKind<Long> UNSUBSCRIBED =
-            RecordKind.ofUser("team/unsubscribed/", RecordCodec.NUMBER, RecordLifetime.PERMANENT, RecordRole.data());
+    public static final RecordKind<Long> UNSUBSCRIBED = RecordKind.ofUser(
+            "team/unsubscribed/",
+            RecordCodec.NUMBER,
+            RecordLifetime.PERMANENT,
+            new RecordRole.Choice<>("unsubscribed folders of team mailboxes"));
 
     /// By name in IMAP, the stored name of the folder's owner, whose address may be another's by now.
-    public static final RecordKind<String> OWNERS =
-            RecordKind.ofUser("subscription-owner/", RecordCodec.TEXT, RecordLifetime.PERMANENT, RecordRole.data());
+    public static final RecordKind<String> OWNERS = RecordKind.ofUser(
+            "subscription-owner/", RecordCodec.TEXT, RecordLifetime.PERMANENT, RecordRole.bookkeeping());
 
     /// Beyond so many records, those of folders that are gone are removed.
     private static final int PRUNE_ABOVE = 1000;

@@ -17,7 +17,7 @@ import org.posthouse.mailstore.records.RecordRole;
 public final class ThreadIds {
     /// The threads of messages that have joined another than their root's, by [Reply#key].
     public static final RecordKind<Long> JOINED =
-            RecordKind.ofUser("thread/joined/", RecordCodec.NUMBER, RecordLifetime.PERMANENT, RecordRole.data());
+            RecordKind.ofUser("thread/joined/", RecordCodec.NUMBER, RecordLifetime.PERMANENT, RecordRole.bookkeeping());
 
     private ThreadIds() {}
 

@@ -30,7 +30,7 @@ import org.posthouse.mailstore.records.VersionedRecords;
 
 class RecordsTest {
     private static final VersionedKind<String> CARDS =
-            new VersionedKind<>("card/", String.class, 4, 100, RecordRole.data());
+            new VersionedKind<>("card/", String.class, 4, 100, RecordRole.bookkeeping());
 
     @TempDir
     Path folder;
@@ -68,7 +68,7 @@ class RecordsTest {
 
     @Test
     void aPageEndsAfterAMegabyteAndReadersGoOnBehindIt() throws IOException {
-        var kind = RecordKind.ofUser("big/", RecordCodec.TEXT, RecordLifetime.PERMANENT, RecordRole.data());
+        var kind = RecordKind.ofUser("big/", RecordCodec.TEXT, RecordLifetime.PERMANENT, RecordRole.bookkeeping());
         Records<String> records = kind.in(at.store, USER);
         List<String> keys = List.of("a", "b", "c", "d", "e");
         keys.forEach(key -> records.put(key, key.repeat(600_000)));
@@ -113,7 +113,7 @@ class RecordsTest {
 
     @Test
     void changesThatAnEarlierReleaseWroteWithoutALogAreListed() {
-        var kind = new VersionedKind<>("jmap/identity/", String.class, 9, 100, RecordRole.data());
+        var kind = new VersionedKind<>("jmap/identity/", String.class, 9, 100, RecordRole.bookkeeping());
         commit(kind, records -> records.put("a", "x", 10));
         var released =
                 Map.of("jmap/identity/", "20 0", "jmap/identity/b", "{\"created\":20,\"changed\":20,\"value\":\"y\"}");
@@ -130,7 +130,7 @@ class RecordsTest {
     @ParameterizedTest
     @ValueSource(ints = {500, 5000})
     void aWriteAndASyncReadTheSameFewRowsAtAnySize(int size) {
-        var kind = new VersionedKind<>("event/", String.class, size, 100, RecordRole.data());
+        var kind = new VersionedKind<>("event/", String.class, size, 100, RecordRole.bookkeeping());
         long token = commit(kind, events -> IntStream.range(0, size).forEach(i -> events.put("e" + i, "x", 0)));
         int[] rows = {0};
         MailStore counting = new ForwardingStore(at.store) {
@@ -183,9 +183,18 @@ class RecordsTest {
     }
 
     @Test
+    void aPermanentKindSaysWhatItIs() {
+        assertThatThrownBy(() -> RecordKind.ofUser("a/", RecordCodec.TEXT, RecordLifetime.PERMANENT, RecordRole.data()))
+                .hasMessageContaining("say whether");
+        var choice = new RecordRole.Choice<String>("colours");
+        assertThatThrownBy(() -> RecordKind.ofUser("a/", RecordCodec.TEXT, RecordLifetime.TRANSIENT, choice))
+                .hasMessageContaining("say whether");
+    }
+
+    @Test
     void aNameThatImpliesAnotherLifetimeIsRejected() {
-        assertThatThrownBy(
-                        () -> RecordKind.ofUser("file/", RecordCodec.TEXT, RecordLifetime.PERMANENT, RecordRole.data()))
+        assertThatThrownBy(() -> RecordKind.ofUser(
+                        "file/", RecordCodec.TEXT, RecordLifetime.PERMANENT, RecordRole.bookkeeping()))
                 .hasMessageContaining("reserved for STORE");
     }
 }

@@ -35,7 +35,7 @@ public record Devices(MailStore store, String user) {
             "activesync/shut/",
             RecordCodec.json(Device.class),
             RecordLifetime.PERMANENT,
-            new RecordRole.Choice<>(LIFTED.storedKey("")));
+            new RecordRole.Protection<>("blocked devices", LIFTED.storedKey("")));
 
     private static void close(MailStore store, String user, String id) {
         new Devices(store, user)

@@ -46,7 +46,7 @@ public final class IdCollisions {
 
     private static final long BYTES_UNNOTED_MAX = 16 << 20;
     public static final RecordKind<String> KIND =
-            RecordKind.ofUser("jmap/id/", RecordCodec.TEXT, RecordLifetime.PERMANENT, RecordRole.data());
+            RecordKind.ofUser("jmap/id/", RecordCodec.TEXT, RecordLifetime.PERMANENT, RecordRole.bookkeeping());
     private static final int CHUNK_BYTES = 64 << 10;
 
     private final String user;

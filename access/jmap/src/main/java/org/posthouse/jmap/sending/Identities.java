@@ -21,8 +21,12 @@ public final class Identities {
     public static final List<String> PROPERTIES =
             List.of("id", "name", "email", "replyTo", "bcc", "textSignature", "htmlSignature", "mayDelete");
 
-    public static final VersionedKind<ObjectNode> KIND =
-            new VersionedKind<>("jmap/identity/", ObjectNode.class, 1000, 1 << 20, new RecordRole.SpecialWay<>());
+    public static final VersionedKind<ObjectNode> KIND = new VersionedKind<>(
+            "jmap/identity/",
+            ObjectNode.class,
+            1000,
+            1 << 20,
+            new RecordRole.SpecialWay<>("identities and signatures"));
 
     private final VersionedRecords<ObjectNode> records;
     private final Map<String, String> given = new LinkedHashMap<>(); // addresses, by id

@@ -31,7 +31,7 @@ public final class Submissions {
             "mdnBlobIds");
 
     private static final VersionedKind<ObjectNode> KIND =
-            new VersionedKind<>("jmap/submission/", ObjectNode.class, 200, 1 << 20, RecordRole.data());
+            new VersionedKind<>("jmap/submission/", ObjectNode.class, 200, 1 << 20, RecordRole.bookkeeping());
     private static final int RECORDS_MAX = 50;
     private static final int CHARS_MAX = 200_000;
     private static final Duration KEPT = Duration.ofDays(7);

@@ -35,15 +35,18 @@ public final class Snoozes {
 
     /// In Unix time, by email id. A time counts only while its email is in Snoozed. It is kept when the email leaves,
     /// since an undo or a restore may put the email back.
-    public static final RecordKind<Long> UNTIL =
-            RecordKind.ofUser("jmap/snoozed/", RecordCodec.NUMBER, RecordLifetime.PERMANENT, RecordRole.data());
+    public static final RecordKind<Long> UNTIL = RecordKind.ofUser(
+            "jmap/snoozed/",
+            RecordCodec.NUMBER,
+            RecordLifetime.PERMANENT,
+            new RecordRole.Choice<>("times of snoozed mail"));
 
     /// One record: when the latest emails returned, in Unix time, by their ids.
     public static final RecordKind<Map<String, Long>> RETURNED = RecordKind.ofUser(
             "jmap/returned",
             RecordCodec.json(Map.class, String.class, Long.class),
             RecordLifetime.PERMANENT,
-            RecordRole.data());
+            RecordRole.bookkeeping());
 
     static final String ROLE = "snoozed";
     static final String INBOX = "inbox";

@@ -35,7 +35,7 @@ import org.posthouse.operations.catalog.OperationCatalog;
 /// docs/design/features.md points here for an example.
 public record Postmarks(LocalNode node) implements DeliveryFeature {
     private static final RecordKind<Postmark> POSTMARKS = RecordKind.ofUser(
-            "postmarks/", RecordCodec.json(Postmark.class), RecordLifetime.PERMANENT, RecordRole.data());
+            "postmarks/", RecordCodec.json(Postmark.class), RecordLifetime.PERMANENT, RecordRole.bookkeeping());
 
     private static final LinkCall<String, List<Postmark>> LIST = LinkCall.of(
                     "postmarks-list", RequestCodec.field("user"), Codec.json(new TypeReference<List<Postmark>>() {}))

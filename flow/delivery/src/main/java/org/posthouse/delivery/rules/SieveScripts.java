@@ -39,9 +39,10 @@ public final class SieveScripts {
     public static final int TOTAL_BYTES_MAX = 2 << 20;
 
     private static final int ATTEMPTS_MAX = 20;
+    private static final String NOUN = "rules and Sieve scripts";
 
     public static final VersionedKind<Stored> KIND =
-            new VersionedKind<>("sieve/", Stored.class, SCRIPTS_MAX, 2048, RecordRole.data());
+            new VersionedKind<>("sieve/", Stored.class, SCRIPTS_MAX, 2048, new RecordRole.Choice<>(NOUN));
 
     /// By id. The first character keeps an empty script from removing its record.
     public static final RecordKind<byte[]> SOURCES = RecordKind.ofUser(
@@ -49,11 +50,14 @@ public final class SieveScripts {
             new RecordCodec<>(bytes -> "=" + Base64.getEncoder().encodeToString(bytes), text -> Base64.getDecoder()
                     .decode(text.substring(1))),
             RecordLifetime.PERMANENT,
-            new RecordRole.SpecialWay<>());
+            new RecordRole.SpecialWay<>(NOUN));
 
     /// The id of the active script, under the empty key.
     public static final RecordKind<String> ACTIVE = RecordKind.ofUser(
-            "sieve-active", RecordCodec.TEXT, RecordLifetime.PERMANENT, new RecordRole.Choice<>(KIND.storedKey("")));
+            "sieve-active",
+            RecordCodec.TEXT,
+            RecordLifetime.PERMANENT,
+            new RecordRole.Choice<>(NOUN, KIND.storedKey("")));
 
     /// Under the empty key, from `user close` until a script is activated.
     public static final RecordKind<Closed> CLOSED = RecordKind.ofUser(

@@ -27,11 +27,11 @@ public record UserSenders(MailStore store, String user) {
             "sender/",
             new RecordCodec<>(SenderAction::word, SenderAction::of),
             RecordLifetime.PERMANENT,
-            new RecordRole.Choice<>("sender-list"));
+            new RecordRole.Protection<>("blocked and allowed senders", "sender-list"));
 
     /// Written with each entry, so that mail for a user without a list costs one lookup.
     public static final RecordKind<String> USED =
-            RecordKind.ofUser("sender-list", RecordCodec.TEXT, RecordLifetime.PERMANENT, RecordRole.data());
+            RecordKind.ofUser("sender-list", RecordCodec.TEXT, RecordLifetime.PERMANENT, RecordRole.bookkeeping());
 
     public SortedMap<String, SenderAction> list() {
         return ENTRIES.in(store, user).read("", "", Integer.MAX_VALUE);

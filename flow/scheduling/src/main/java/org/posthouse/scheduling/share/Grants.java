@@ -32,7 +32,10 @@ public record Grants(SortedMap<String, CalendarAccess> readers, String secret) {
 
     public static final Grants NONE = new Grants(Collections.emptySortedMap(), "");
     public static final RecordKind<Grants> KIND = RecordKind.ofUser(
-            "dav/grants/", RecordCodec.json(Grants.class), RecordLifetime.PERMANENT, new RecordRole.SpecialWay<>());
+            "dav/grants/",
+            RecordCodec.json(Grants.class),
+            RecordLifetime.PERMANENT,
+            new RecordRole.SpecialWay<>("sharing of calendars and address books"));
 
     /// Returns what stands for a collection in place of a calendar's name.
     public static String nameOf(CollectionId collection) {

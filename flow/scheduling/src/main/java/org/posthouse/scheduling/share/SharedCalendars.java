@@ -31,11 +31,14 @@ import org.posthouse.scheduling.ServerCalls;
 public final class SharedCalendars {
     /// By [SharedName#owner]: who shares something with this user, and what that was when they last answered.
     public static final RecordKind<Offer> SHARERS = RecordKind.ofUser(
-            "dav/sharer/", RecordCodec.json(Offer.class), RecordLifetime.PERMANENT, RecordRole.data());
+            "dav/sharer/", RecordCodec.json(Offer.class), RecordLifetime.PERMANENT, RecordRole.bookkeeping());
 
     /// By [SharedName#text]: the name and colour that the reader has chosen.
     public static final RecordKind<Personal> PERSONAL = RecordKind.<Personal>ofUser(
-                    "dav/personal/", RecordCodec.json(Personal.class), RecordLifetime.PERMANENT, RecordRole.data())
+                    "dav/personal/",
+                    RecordCodec.json(Personal.class),
+                    RecordLifetime.PERMANENT,
+                    new RecordRole.Choice<>("names and colours of colleagues' calendars"))
             .limit(UserCollections.SETTINGS_CHARS_MAX);
 
     private static final ServerCalls.Topic<Pair, Offer> DESCRIBE =

@@ -26,7 +26,10 @@ import org.posthouse.wire.budget.Budget;
 public final class SharedView implements ItemSource {
     /// By the item's key.
     public static final RecordKind<Alarms> ALARMS = RecordKind.<Alarms>ofUser(
-                    "dav/alarms/", RecordCodec.json(Alarms.class), RecordLifetime.PERMANENT, RecordRole.data())
+                    "dav/alarms/",
+                    RecordCodec.json(Alarms.class),
+                    RecordLifetime.PERMANENT,
+                    new RecordRole.Choice<>("colleagues' reminders in shared calendars"))
             .limit(200_000);
 
     private static final int SUMMARY_BYTES = 160;

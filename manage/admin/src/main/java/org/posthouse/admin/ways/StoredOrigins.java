@@ -25,7 +25,7 @@ import org.posthouse.wire.Actor;
 final class StoredOrigins {
     /// By kind and id.
     static final RecordKind<WayOrigin> KIND = RecordKind.ofUser(
-            "way/origin/", RecordCodec.json(WayOrigin.class), RecordLifetime.PERMANENT, RecordRole.data());
+            "way/origin/", RecordCodec.json(WayOrigin.class), RecordLifetime.PERMANENT, RecordRole.bookkeeping());
 
     private static final int NOTES_MAX = 100;
 

@@ -135,7 +135,13 @@ class FileImportTest {
         mbox("Notes", text(1));
         run();
         for (RecordLifetime lifetime : RecordLifetime.values()) {
-            RecordKind.ofUser("made-up/", RecordCodec.TEXT, lifetime, RecordRole.data())
+            RecordKind.ofUser(
+                            "made-up/",
+                            RecordCodec.TEXT,
+                            lifetime,
+                            lifetime == RecordLifetime.PERMANENT
+                                    ? new RecordRole.Choice<>("made-up things")
+                                    : RecordRole.data())
                     .in(store, mail.user())
                     .put("a", "b");
         }

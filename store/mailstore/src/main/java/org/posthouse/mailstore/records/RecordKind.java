@@ -60,6 +60,11 @@ public final class RecordKind<T> {
         if (role instanceof RecordRole.Way && lifetime != RecordLifetime.TRANSIENT) {
             throw new IllegalArgumentException(name + ": a restore would bring closed ways back");
         }
+        boolean lasts = role instanceof RecordRole.Valued || role instanceof RecordRole.Bookkeeping;
+        if (lasts != (lifetime == RecordLifetime.PERMANENT)) {
+            throw new IllegalArgumentException(name + ": permanent kinds, and no others, say whether they are content,"
+                    + " a choice, a protection, a special way or bookkeeping");
+        }
         return declare(Owner.USER, PER_USER + "/" + name, codec, lifetime, role);
     }
 
@@ -85,10 +90,9 @@ public final class RecordKind<T> {
         return role;
     }
 
-    /// Whether `user ways`, a restore or a user's removal must find it, through [RecordKinds].
+    /// Whether `user ways`, a restore, an export or a user's removal must find it, through [RecordKinds].
     public boolean concernsOthers() {
-        return role instanceof RecordRole.Way
-                || role instanceof RecordRole.Choice
+        return !(role instanceof RecordRole.Data)
                 || (owner == Owner.USER_IN_SERVER && RecordLifetime.of(table, prefix) != RecordLifetime.TRANSIENT);
     }
 

@@ -57,9 +57,11 @@ public final class RecordKinds {
     public static List<RecordKind<?>> declaredIn(Class<?> type) throws IllegalAccessException {
         List<RecordKind<?>> kinds = new ArrayList<>();
         for (Field field : type.getDeclaredFields()) {
-            if (field.getType() == RecordKind.class && Modifier.isStatic(field.getModifiers())) {
+            if ((field.getType() == RecordKind.class || field.getType() == VersionedKind.class)
+                    && Modifier.isStatic(field.getModifiers())) {
                 field.setAccessible(true);
-                kinds.add((RecordKind<?>) field.get(null));
+                Object kind = field.get(null);
+                kinds.add(kind instanceof VersionedKind<?> versioned ? versioned.rows : (RecordKind<?>) kind);
             }
         }
         return kinds;

@@ -75,10 +75,11 @@ public final class RecordRestore {
     public void dropEnded(String table, SortedMap<String, String> saved) throws IOException {
         for (RecordKind<?> kind : RecordKinds.found().toList()) {
             Predicate<String> chosen = key -> key.startsWith(kind.prefix);
-            if (kind.role() instanceof RecordRole.Choice(String madeKey)
+            if (kind.role() instanceof RecordRole.Valued<?> role
+                    && !role.madeKey().isEmpty()
                     && Memos.isUserTable(table)
                     && saved.keySet().stream().anyMatch(chosen)
-                    && live.get(table, madeKey).isPresent()) {
+                    && live.get(table, role.madeKey()).isPresent()) {
                 saved.keySet().removeIf(chosen);
             }
         }

@@ -37,7 +37,7 @@ public final class VersionedKind<T> {
         RecordCodec<VersionedRecords.Row<T>> codec = RecordCodec.json(VersionedRecords.Row.class, type);
         this.rows =
                 RecordKind.ofUser(prefix, codec, RecordLifetime.PERMANENT, role).limit(charsMax);
-        this.head = RecordKind.ofUser(prefix, RecordCodec.TEXT, RecordLifetime.PERMANENT, RecordRole.data());
+        this.head = RecordKind.ofUser(prefix, RecordCodec.TEXT, RecordLifetime.PERMANENT, RecordRole.bookkeeping());
         this.log = RecordKind.ofUser("log/" + prefix, RecordCodec.TEXT, RecordLifetime.TRANSIENT, RecordRole.data());
         this.recordsMax = recordsMax;
     }
