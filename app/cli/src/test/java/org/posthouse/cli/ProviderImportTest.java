@@ -11,6 +11,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -202,8 +203,7 @@ class ProviderImportTest extends TenantFixture {
 
             type("import imap " + eva + microsoft + " --tenant acme");
             int logins = imap.logins();
-            String credentials = Base64.getEncoder()
-                    .encodeToString(tokens.clientCredentials().getBytes(UTF_8));
+            String credentials = base64(tokens.clientCredentials());
             for (String operation : List.of("import/imap", "import/preview")) {
                 for (String site : List.of(
                         "'provider-url':'" + graph.url() + "else'",
@@ -228,6 +228,69 @@ class ProviderImportTest extends TenantFixture {
                     .doesNotContain(fay);
             assertThat(admin.post("/api/import/forget", "{'all':true}").body()).contains("forgotten: 2");
         }
+    }
+
+    @Test
+    void lentCredentialsOpenOnlyTheTenantsLogins() throws IOException {
+        String hal = user("hal");
+        String spy = user("spy");
+        String from = "{'from':'" + imap.url() + "','address':['" + spy + "']";
+        type("import imap " + hal + microsoft + " --tenant acme");
+        int logins = imap.logins();
+        try (Web admin = web().token("--scope tenant --tenant acme")) {
+            for (String operation : List.of("import/imap", "import/preview")) {
+                for (String login : List.of(ZED, "host@example.org", "ceo@far.example", "%n", ZED + "*" + ANN)) {
+                    assertThat(task(admin, operation, from + ",'login':'" + login + "'}"))
+                            .contains("open only addresses in the domains of tenant acme");
+                }
+                assertThat(task(admin, operation, from + ",'min-tls':'1.0'}")).contains("the host's credentials");
+            }
+            String list = base64("address,old-login\n" + spy + "," + ZED + "\n");
+            assertThat(task(admin, "import/imap", "{'from':'" + imap.url() + "','list':'" + list + "'}"))
+                    .contains("open only addresses");
+            assertThat(imap.logins()).isEqualTo(logins);
+            assertThat(task(admin, "import/imap", from + ",'login':'" + hal.toUpperCase(Locale.ROOT) + "'}"))
+                    .doesNotContain("open only addresses");
+            assertThat(imap.logins()).isGreaterThan(logins);
+        }
+    }
+
+    @Test
+    void aLoginWithoutADomainNeedsTheHostsWordOrTheTenantsOwnPassword() throws IOException {
+        String ida = "ida@acme.example";
+        String ceo = "ceo@acme.example";
+        addUsers(ida, ceo);
+        Files.writeString(folder.resolve("master"), "key");
+        String lend = " --from " + imap.url() + " --tenant acme --master-user %n*admin --master-password-file ~/master";
+        String from = "{'from':'" + imap.url() + "','address':['" + ceo + "']";
+        type("import imap " + ida + lend + " --login %n");
+        try (Web admin = web().token("--scope tenant --tenant acme")) {
+            assertThat(task(admin, "import/imap", from.replace(ceo, ida) + "}")).contains("\"state\":\"done\"");
+            assertThat(task(admin, "import/imap", from + "}")).contains("have no domain");
+
+            String own = ",'master-password-file':'" + base64("own") + "'";
+            assertThat(task(admin, "import/imap", from + own + ",'login':'web1'}"))
+                    .contains("\"copied\"")
+                    .doesNotContain("failed");
+            assertThat(task(admin, "import/imap", from + ",'login':'web2'}"))
+                    .contains("\"copied\"")
+                    .doesNotContain("failed");
+
+            type("import imap " + ida + lend);
+            int logins = imap.logins();
+            assertThat(task(admin, "import/imap", "{'address':['" + ceo + "']}"))
+                    .as("a login that was chosen before the host lent its password")
+                    .contains("open only addresses");
+            assertThat(run("import imap " + ceo + lend).err()).contains("open only addresses");
+            assertThat(run("import imap " + ceo + lend + " --login " + ZED).err())
+                    .contains("open only addresses");
+            assertThat(imap.logins()).isEqualTo(logins);
+            type("import imap " + ceo + lend + " --login web2");
+        }
+    }
+
+    private static String base64(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
     }
 
     /// Returns the task once it has ended.

@@ -1,5 +1,6 @@
 package org.posthouse.migration;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.time.Duration;
 import java.util.List;
@@ -18,8 +19,16 @@ import org.posthouse.feature.RegistryTable;
 /// @param movedAt when the user moved in, in milliseconds since 1970
 /// @param request another number for each task that is asked for
 /// @param force whether the user moves although something was left out
+/// @param byTenant whether a tenant's administrator has chosen the login; see [LentCredentials]
 public record ImportAccount(
-        String server, String login, Stage stage, long movedAt, long request, Task task, boolean force) {
+        String server,
+        String login,
+        Stage stage,
+        long movedAt,
+        long request,
+        Task task,
+        boolean force,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean byTenant) {
     /// The table of these.
     static final RegistryTable<ImportAccount> TABLE = new RegistryTable<>(ImportTables.ACCOUNTS, ImportAccount.class);
 
@@ -113,7 +122,7 @@ public record ImportAccount(
     }
 
     ImportAccount at(Stage now, long itsMovedAt) {
-        return new ImportAccount(server, login, now, itsMovedAt, request, task, force);
+        return new ImportAccount(server, login, now, itsMovedAt, request, task, force, byTenant);
     }
 
     /// Stores this, unless the entry has changed since the image.

@@ -12,16 +12,20 @@ import org.posthouse.migration.ImportAccount.Task;
 
 /// What operators ask, as writes to the registry; the user's owner then does it ([ImportJobs]). Each method throws an
 /// [IOException] that says why not.
-public record ImportRequests(ClusterImage image, Instant now) {
+///
+/// @param byTenant whether a tenant's administrator asks
+public record ImportRequests(ClusterImage image, Instant now, boolean byTenant) {
     /// Names a user's account at an old server. With [Task#CHECK] the user works there from now on.
     ///
+    /// @param server as [#toStore] returns it
     /// @param login empty for the one known, or the address
     /// @param password sealed; empty for the one known
-    public List<Write> attach(User user, String server, Optional<String> login, Optional<String> password, Task task)
+    public List<Write> attach(
+            User user, RemoteServer server, Optional<String> login, Optional<String> password, Task task)
             throws IOException {
         Optional<ImportAccount> before = ImportAccount.of(image, user);
         Stage stage = before.map(ImportAccount::stage).orElse(Stage.HERE);
-        Optional<ImportAccount> same = before.filter(known -> known.is(server, login));
+        Optional<ImportAccount> same = before.filter(known -> known.is(server.key(), login));
         requireSettled(user, stage);
         if (task == Task.CHECK && stage == Stage.MOVED_IN) {
             throw new IOException(user.address() + " has moved in; undo that with 'posthouse user move-back'");
@@ -31,24 +35,52 @@ public record ImportRequests(ClusterImage image, Instant now) {
                     + before.orElseThrow().url() + "; import other accounts afterwards");
         }
         var account = new ImportAccount(
-                server,
-                login.or(() -> same.map(ImportAccount::login)).orElse(user.address()),
+                server.key(),
+                checkedLogin(user, server, login, same),
                 task == Task.CHECK ? Stage.OLD_SERVER : stage,
                 same.map(ImportAccount::movedAt).orElse(0L),
                 image.version() + 1,
                 task,
-                false);
+                false,
+                chosenByTenant(login, same));
         // A password is never shown to another server than the one it was given for.
         return password.isEmpty() && same.isPresent()
                 ? account.writes(image, user)
                 : account.writes(image, user, password.orElse(""));
     }
 
+    /// @param same the known account, if it has that server and login
+    private String checkedLogin(User user, RemoteServer server, Optional<String> given, Optional<ImportAccount> same)
+            throws IOException {
+        String login = given.or(() -> same.map(ImportAccount::login)).orElse(user.address());
+        LentCredentials.checkLogin(image, server, user, login, chosenByTenant(given, same));
+        return login;
+    }
+
+    /// The host answers for a tenant's login only by naming it, not by repeating an import.
+    private boolean chosenByTenant(Optional<String> given, Optional<ImportAccount> same) {
+        return same.filter(_ -> byTenant || given.isEmpty())
+                .map(ImportAccount::byTenant)
+                .orElse(byTenant);
+    }
+
+    /// Returns a server's settings with whose its secret will be.
+    public RemoteServer toStore(RemoteServer wanted, Optional<String> masterPassword) throws IOException {
+        RemoteServer known = ImportAccount.server(image, wanted.key());
+        RemoteServer server = wanted.withOwnSecret(masterPassword.isPresent() ? byTenant : known.ownSecret());
+        if (byTenant) {
+            LentCredentials.checkChange(known, server);
+        }
+        return server;
+    }
+
     /// Stores how a server is used.
     ///
     /// @param masterPassword or the OAuth credentials, sealed; empty for the one known
-    public Write server(RemoteServer server, Optional<String> masterPassword) {
-        return ImportAccount.servers(server.key()).put(server.key(), server).withSecret(secret(server, masterPassword));
+    public Write server(RemoteServer server, Optional<String> masterPassword) throws IOException {
+        return ImportAccount.servers(server.key())
+                .put(server.key(), toStore(server, masterPassword))
+                .withSecret(secret(server, masterPassword));
     }
 
     private String secret(RemoteServer server, Optional<String> given) {
@@ -74,12 +106,13 @@ public record ImportRequests(ClusterImage image, Instant now) {
             RemoteServer server,
             Optional<String> masterPassword,
             Optional<String> login,
-            Optional<String> password) {
+            Optional<String> password)
+            throws IOException {
         Optional<ImportAccount> same = ImportAccount.of(image, user).filter(known -> known.is(server.key(), login));
         return new ImportPreview.Asked(
                 user.address(),
                 server,
-                login.or(() -> same.map(ImportAccount::login)).orElse(user.address()),
+                checkedLogin(user, toStore(server, masterPassword), login, same),
                 secret(server, masterPassword),
                 password.or(() -> same.map(_ -> ImportAccount.TABLE.secret(image, user.storedAs())))
                         .orElse(""));
@@ -110,7 +143,8 @@ public record ImportRequests(ClusterImage image, Instant now) {
                         known.movedAt(),
                         image.version() + 1,
                         task,
-                        force)
+                        force,
+                        known.byTenant())
                 .writes(image, user);
     }
 

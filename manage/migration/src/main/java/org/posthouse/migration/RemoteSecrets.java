@@ -43,9 +43,13 @@ final class RemoteSecrets {
     Optional<RemoteCredentials> credentials(User user, ImportAccount account) throws IOException {
         ClusterImage image = node.image();
         String sealed = ImportAccount.servers(account.server()).secret(image, account.server());
-        return sealed.isEmpty()
-                ? own(user, account)
-                : Optional.of(open(ImportAccount.server(image, account.server()), account.login(), sealed));
+        if (sealed.isEmpty()) {
+            return own(user, account);
+        }
+        RemoteServer server = ImportAccount.server(image, account.server());
+        // The host may have lent its credentials after the login was chosen.
+        LentCredentials.checkLogin(image, server, user, account.login(), account.byTenant());
+        return Optional.of(open(server, account.login(), sealed));
     }
 
     /// @param sealed the server's secret

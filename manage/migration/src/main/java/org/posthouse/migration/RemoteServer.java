@@ -25,6 +25,7 @@ import org.posthouse.directory.OAuthCredentials;
 /// @param dav the URL of its CalDAV and CardDAV, or `""`
 /// @param tenant whose users and administrators alone use this entry, or `""`
 /// @param activeSync the URL of its ActiveSync, or `""` for the default
+/// @param ownSecret whether the tenant has given the secret itself; else see [LentCredentials]
 public record RemoteServer(
         String url,
         List<String> authorities,
@@ -39,7 +40,8 @@ public record RemoteServer(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String dav,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<RemoteProvider> provider,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String tenant,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) String activeSync) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String activeSync,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean ownSecret) {
     public static final String NO_SIEVE = "none";
 
     public RemoteServer {
@@ -61,7 +63,40 @@ public record RemoteServer(
     /// With nothing set.
     public static RemoteServer at(String url) {
         return new RemoteServer(
-                url, List.of(), "", "", Labels.KEYWORDS, List.of(), 4, false, false, "", "", Optional.empty(), "", "");
+                url,
+                List.of(),
+                "",
+                "",
+                Labels.KEYWORDS,
+                List.of(),
+                4,
+                false,
+                false,
+                "",
+                "",
+                Optional.empty(),
+                "",
+                "",
+                false);
+    }
+
+    RemoteServer withOwnSecret(boolean now) {
+        return new RemoteServer(
+                url,
+                authorities,
+                masterUser,
+                pop3,
+                labels,
+                excluded,
+                connections,
+                legacyTls,
+                oauth,
+                sieve,
+                dav,
+                provider,
+                tenant,
+                activeSync,
+                now);
     }
 
     /// Returns the key of an entry in the registry.

@@ -187,7 +187,8 @@ class AccountSyncTest {
                 "",
                 Optional.empty(),
                 "",
-                "");
+                "",
+                false);
         sync(SyncMode.COPY);
         assertThat(here.all()).containsExactly("Büro/1_2 1 m", "Büro/1_2 2 1 m", "R&D 1 m");
     }
@@ -294,7 +295,21 @@ class AccountSyncTest {
         old.folder("[Gmail]/Starred").put(1, "both").attributes = "\\Flagged";
         old.folder("[Gmail]/All Mail").put(1, "both").put(2, "archived").attributes = "\\All";
         server = new RemoteServer(
-                old.url(), List.of(), "", "", labels, List.of(), 1, false, false, "", "", Optional.empty(), "", "");
+                old.url(),
+                List.of(),
+                "",
+                "",
+                labels,
+                List.of(),
+                1,
+                false,
+                false,
+                "",
+                "",
+                Optional.empty(),
+                "",
+                "",
+                false);
         sync(SyncMode.COPY);
         assertThat(sync(SyncMode.COPY).copied()).isZero();
         assertThat(here.all()).containsExactly(expected.split(";"));

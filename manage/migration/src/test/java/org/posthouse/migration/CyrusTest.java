@@ -86,7 +86,8 @@ class CyrusTest {
                 "",
                 Optional.empty(),
                 "",
-                "");
+                "",
+                false);
     }
 
     /// Creates the user's INBOX and other folders, each with a message and all rights for the user.

@@ -176,7 +176,8 @@ class ImportJobsTest {
             return usual;
         };
         ImportJobs.submit(
-                node, new UpdateRegistry(new ImportRequests(node.image(), now).ask(user(), Task.MOVE_IN, false), ""));
+                node,
+                new UpdateRegistry(new ImportRequests(node.image(), now, false).ask(user(), Task.MOVE_IN, false), ""));
         jobs.tick();
         started.remove().run();
         started.clear();
@@ -204,11 +205,16 @@ class ImportJobsTest {
 
     @Test
     void whoAwaitsAnImportStartsItAndHearsOfItsEnd() throws IOException {
-        var requests = new ImportRequests(node.image(), now);
+        var requests = new ImportRequests(node.image(), now, false);
         ImportJobs.submit(
                 node,
                 new UpdateRegistry(
-                        requests.attach(user(), old.url(), Optional.empty(), Optional.of(seal("secret")), Task.COPY),
+                        requests.attach(
+                                user(),
+                                RemoteServer.at(old.url()),
+                                Optional.empty(),
+                                Optional.of(seal("secret")),
+                                Task.COPY),
                         ""));
         jobs = jobs(Background.system().jobRunner("import"));
         jobs.await(List.of(address), node.image().version(), Duration.ofMinutes(1));
@@ -232,7 +238,8 @@ class ImportJobsTest {
                 url,
                 Optional.empty(),
                 "",
-                "");
+                "",
+                false);
         point(withDav.apply("http://127.0.0.1:" + FreePorts.one()), Optional.of(seal("secret")));
         assertThat(ask(Task.MOVE_IN, false).problems())
                 .singleElement()
@@ -283,7 +290,8 @@ class ImportJobsTest {
                                             "",
                                             Optional.empty(),
                                             "",
-                                            ""),
+                                            "",
+                                            false),
                                     Optional.empty())
                             .reason())
                     .contains("No subject alternative names");
@@ -311,12 +319,13 @@ class ImportJobsTest {
                     "",
                     Optional.empty(),
                     "",
-                    "");
+                    "",
+                    false);
             ImportJobs.submit(
                     node,
                     UpdateRegistry.of(
                             "",
-                            new ImportRequests(node.image(), now)
+                            new ImportRequests(node.image(), now, false)
                                     .server(server, Optional.of(seal(provider.clientCredentials())))));
             assertThat(point(server, Optional.empty()).state()).isEqualTo(ImportReport.State.DONE);
             assertThat(logins.checks(user())).isFalse();
@@ -335,16 +344,16 @@ class ImportJobsTest {
     }
 
     private ImportReport point(RemoteServer server, Optional<String> password) throws IOException {
-        ImportRequests requests = new ImportRequests(node.image(), now);
+        ImportRequests requests = new ImportRequests(node.image(), now, false);
         ImportJobs.submit(
-                node,
-                new UpdateRegistry(requests.attach(user(), server.url(), Optional.empty(), password, Task.CHECK), ""));
+                node, new UpdateRegistry(requests.attach(user(), server, Optional.empty(), password, Task.CHECK), ""));
         ImportJobs.submit(node, UpdateRegistry.of("", requests.server(server, Optional.empty())));
         return after(Duration.ZERO);
     }
 
     private ImportReport ask(Task task, boolean force) throws IOException {
-        ImportJobs.submit(node, new UpdateRegistry(new ImportRequests(node.image(), now).ask(user(), task, force), ""));
+        ImportJobs.submit(
+                node, new UpdateRegistry(new ImportRequests(node.image(), now, false).ask(user(), task, force), ""));
         return after(Duration.ZERO);
     }
 

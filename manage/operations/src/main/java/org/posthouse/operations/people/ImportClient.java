@@ -88,9 +88,14 @@ final class ImportClient {
         if (caller.isPresent()) {
             Authorization.checkOldSites(caller.get(), server.newSites(image, credentials));
         }
-        return new Server(
-                server,
-                seal(credentials.isPresent() ? credentials.map(OAuthCredentials::json) : options.masterSecret()));
+        Optional<String> secret =
+                seal(credentials.isPresent() ? credentials.map(OAuthCredentials::json) : options.masterSecret());
+        return new Server(requests().toStore(server, secret), secret);
+    }
+
+    ImportRequests requests() {
+        return new ImportRequests(
+                image, Instant.now(), control.caller().filter(Caller::limited).isPresent());
     }
 
     /// Refuses a user whom the caller does not manage, or who is not of the server's tenant.
@@ -135,9 +140,11 @@ final class ImportClient {
     }
 
     private List<Write> writes(List<User> users, Optional<Server> server, Request request) throws IOException {
-        ImportRequests requests = new ImportRequests(image, Instant.now());
+        ImportRequests requests = requests();
         List<Write> writes = new ArrayList<>();
-        server.ifPresent(named -> writes.add(requests.server(named.settings, named.masterPassword)));
+        if (server.isPresent()) {
+            writes.add(requests.server(server.get().settings, server.get().masterPassword));
+        }
         for (User user : users) {
             writes.addAll(request.of(requests, user));
         }
@@ -157,8 +164,8 @@ final class ImportClient {
                 users,
                 Optional.of(server),
                 "old server " + server.settings.url() + " set",
-                (requests, user) -> requests.attach(
-                        user, server.settings.key(), options.login(user), sealed, ImportAccount.Task.CHECK));
+                (requests, user) ->
+                        requests.attach(user, server.settings, options.login(user), sealed, ImportAccount.Task.CHECK));
         if (server.settings.oauth()) {
             progress.accept("With --oauth the old server checks no passwords: users need one here, or LDAP or OpenID.");
         }

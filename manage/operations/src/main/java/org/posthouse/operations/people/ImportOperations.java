@@ -8,7 +8,6 @@ import static org.posthouse.operations.Op.Trait.REPORT;
 import static org.posthouse.operations.Op.Trait.TASK;
 
 import java.io.IOException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +71,7 @@ public final class ImportOperations {
                     "import from " + server.settings().url() + " begun",
                     (requests, user) -> requests.attach(
                             user,
-                            server.settings().key(),
+                            server.settings(),
                             given.get(user).login().or(() -> options.login(user)),
                             given.get(user).password(),
                             task));
@@ -93,7 +92,7 @@ public final class ImportOperations {
         public PreviewReport run(Invocation call) throws IOException {
             ImportClient client = new ImportClient(call);
             Failures.require(client.image(), Capability.PROVIDER_IMPORT, "a preview");
-            ImportRequests requests = new ImportRequests(client.image(), Instant.now());
+            ImportRequests requests = client.requests();
             List<ImportPreview.Asked> all = new ArrayList<>();
             if (logins.from().isEmpty()) {
                 for (User user : logins.known(client, options)) {

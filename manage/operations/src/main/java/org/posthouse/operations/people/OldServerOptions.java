@@ -175,7 +175,8 @@ record OldServerOptions(
                 dav.isPresent() ? davUrl(image, dav.get()) : known.dav(),
                 provider.provider(image, known, tokens, credentials),
                 owner,
-                activeSync.isPresent() ? activeSyncUrl(image, activeSync.get()) : known.activeSync());
+                activeSync.isPresent() ? activeSyncUrl(image, activeSync.get()) : known.activeSync(),
+                known.ownSecret());
     }
 
     private static String activeSyncUrl(ClusterImage image, String given) throws IOException {
