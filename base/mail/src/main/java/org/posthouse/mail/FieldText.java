@@ -18,6 +18,10 @@ public final class FieldText {
 
     private FieldText() {}
 
+    static boolean listsAddresses(String name) {
+        return OF_ADDRESSES.contains(name.toLowerCase(Locale.ROOT));
+    }
+
     /// The part of a value that is interpreted.
     public static String interpreted(String value) {
         return value.length() <= INTERPRETED_MAX ? value : value.substring(0, INTERPRETED_MAX);

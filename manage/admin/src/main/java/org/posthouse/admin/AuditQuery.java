@@ -15,9 +15,11 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.posthouse.mail.WholeAddress;
 import org.posthouse.wire.JsonMappers;
 
-/// Which entries of the audit log are wanted. Texts match in any case, and `""` matches all.
+/// Which entries of the audit log are wanted. Texts match in any case, a [WholeAddress] only whole,
+/// and `""` matches all.
 ///
 /// @param who a part of [AuditEntry#who], or the client's address
 /// @param text a part of the command or of a change
@@ -177,9 +179,7 @@ public record AuditQuery(
     private boolean matches(AuditEntry entry) {
         Stream<String> changes =
                 entry.changes().stream().flatMap(change -> Stream.of(change.item(), change.before(), change.after()));
-        return (entry.who().toLowerCase(Locale.ROOT).contains(who)
-                        || entry.from().equals(who))
-                && Stream.concat(Stream.of(entry.what()), changes)
-                        .anyMatch(each -> each.toLowerCase(Locale.ROOT).contains(text));
+        return (WholeAddress.search(who).test(entry.who()) || entry.from().equals(who))
+                && Stream.concat(Stream.of(entry.what()), changes).anyMatch(WholeAddress.search(text));
     }
 }

@@ -203,6 +203,9 @@ class AuditTest {
         }
         assertThat(audit.find(new AuditQuery("bob", "", 0, 0, 2)).entries()).isEmpty();
         assertThat(audit.find(new AuditQuery("ANN", "", 0, 0, 2)).more()).isTrue();
+        assertThat(audit.find(new AuditQuery(ANN, "", 0, 0, 2)).entries()).hasSize(2);
+        assertThat(audit.find(new AuditQuery(ANN.substring(1), "", 0, 0, 2)).entries())
+                .isEmpty();
         assertThat(audit.find(new AuditQuery("ANN", "", start + 1, 0, 2)).more())
                 .isFalse();
         assertThat(AuditEntry.csv(audit.find(new AuditQuery("192.0.2.1", "", 0, start + 1, 2))

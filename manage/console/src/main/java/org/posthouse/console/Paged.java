@@ -3,10 +3,10 @@ package org.posthouse.console;
 import java.text.NumberFormat;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.posthouse.mail.WholeAddress;
 import org.posthouse.wire.languages.Texts;
 
 /// One page of a long list.
@@ -36,9 +36,8 @@ record Paged<T>(List<T> rows, int number, int total, String query) {
 
     /// Whether an address has what the field `q` asks for, in any case and either spelling of its domain.
     static Predicate<String> search(Visit visit) {
-        String wanted = visit.field("q").toLowerCase(Locale.ROOT);
-        return address -> address.toLowerCase(Locale.ROOT).contains(wanted)
-                || Text.address(address).contains(wanted);
+        Predicate<String> wanted = WholeAddress.search(visit.field("q"));
+        return address -> wanted.test(address) || wanted.test(Text.address(address));
     }
 
     boolean more() {

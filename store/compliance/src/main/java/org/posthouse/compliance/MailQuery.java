@@ -3,7 +3,8 @@ package org.posthouse.compliance;
 import java.util.List;
 import java.util.Set;
 
-/// Conditions that a message must all meet. Texts are substrings in any case, as in IMAP's SEARCH.
+/// Conditions that a message must all meet. Texts are substrings in any case, but for a
+/// [org.posthouse.mail.WholeAddress].
 ///
 /// @param folder a name or special use, with the folders below it; `""` for all
 /// @param texts each anywhere in the header or body

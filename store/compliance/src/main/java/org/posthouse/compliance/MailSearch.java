@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.fulltext.AddressFinder;
 import org.posthouse.fulltext.Needle;
 import org.posthouse.fulltext.SoughtText;
 import org.posthouse.fulltext.Where;
@@ -17,6 +18,7 @@ import org.posthouse.link.call.CallRefusedException;
 import org.posthouse.mail.FieldText;
 import org.posthouse.mail.Headers;
 import org.posthouse.mail.UnicodeCasemap;
+import org.posthouse.mail.WholeAddress;
 import org.posthouse.mailstore.AccountScan;
 import org.posthouse.mailstore.AccountScan.Folder;
 import org.posthouse.mailstore.AccountScan.Item;
@@ -36,13 +38,19 @@ public final class MailSearch extends PagedScan {
     private final MailQuery query;
     private final List<FieldTest> fields = new ArrayList<>();
     private final List<SoughtText> texts;
+    private final List<WholeAddress> addresses; // those among the texts
     private final List<Hit> hits = new ArrayList<>();
     private int unreadable;
     private boolean inHeld;
     private boolean inMoved;
     private String userName = "";
 
-    private record FieldTest(List<String> names, Needle needle, SoughtText indexed) {}
+    private record FieldTest(List<String> names, Needle needle, SoughtText indexed, Optional<WholeAddress> address) {
+        boolean isIn(Headers headers, String name) {
+            return address.map(whole -> whole.inField(headers, name))
+                    .orElseGet(() -> needle.inField(headers, name) > 0);
+        }
+    }
 
     /// `from` and `subject` are decoded, and a stranger's text.
     ///
@@ -71,10 +79,16 @@ public final class MailSearch extends PagedScan {
         for (MailQuery.Field field : query.fields()) {
             Needle needle = new Needle(field.text());
             fields.add(new FieldTest(
-                    field.names(), needle, new SoughtText(needle, server.index().get(), () -> {})));
+                    field.names(),
+                    needle,
+                    new SoughtText(needle, server.index().get(), () -> {}),
+                    WholeAddress.of(field.text())));
         }
         texts = query.texts().stream()
                 .map(text -> new SoughtText(new Needle(text), server.index().get(), () -> {}))
+                .toList();
+        addresses = query.texts().stream()
+                .flatMap(text -> WholeAddress.of(text).stream())
                 .toList();
     }
 
@@ -179,13 +193,19 @@ public final class MailSearch extends PagedScan {
     private boolean matches(OpenMessage message, Item item) throws IOException {
         Headers headers = message.headers();
         for (FieldTest field : fields) {
-            if (field.names.stream().noneMatch(name -> field.needle.inField(headers, name) > 0)) {
+            if (field.names.stream().noneMatch(name -> field.isIn(headers, name))) {
                 return false;
             }
         }
         for (SoughtText text : texts) {
             spend(item.size() >> 11);
             if (message.compute(() -> text.relevance(Where.TEXT, item.bodyId(), () -> message)) == 0) {
+                return false;
+            }
+        }
+        for (WholeAddress address : addresses) {
+            spend(item.size() >> 11);
+            if (!message.compute(() -> AddressFinder.isIn(message, address))) {
                 return false;
             }
         }

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.posthouse.cluster.moves.MailMove;
 import org.posthouse.feature.DirectMoves;
 import org.posthouse.mail.UidSet;
@@ -77,6 +79,45 @@ final class MailRemovalsTest {
             remove(target, id);
             assertThat(target.folders(ANN.storedAs())).hasSize(8).allMatch(name -> name.startsWith("Other"));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            From | ann@far.example  | From: Ann <ANN@Far.Example>            | true
+            From | ann@far.example  | From: "ann"@far.example (Ann)          | true
+            From | ann@far.example  | From: joann@far.example                | false
+            From | ann@far.example  | From: jo=ann@far.example               | false
+            From | ann@far.example  | From: ann@far.example.net              | false
+            From | ann@far.example  | From: "ann@far.example" <e@x.example>  | false
+            To   | ann@far.example  | To: joann@far.example, ann@far.example | true
+            To   | ann@far.example  | To: team: ann@far.example;             | true
+            From | @far.example     | From: joann@far.example                | true
+            From | @far.example     | From: ann@far.example.net              | false
+            From | ann@             | From: joann@far.example                | true
+            From | far.example      | From: ann@sofar.example                | true
+            X-To | ann@far.example  | X-To: <ann@far.example>                | true
+            X-To | ann@far.example  | X-To: mary-ann@far.example             | false
+            ``   | ann@far.example  | ~Write to ann@far.example.             | true
+            ``   | ann@far.example  | ~ann@far.example                       | true
+            ``   | ann@far.example  | ~joann@far.example, 'ann@far.example'  | true
+            ``   | ann@far.example  | ~It is ann@far.example's               | true
+            ``   | ann@far.example  | ~mailto:ann@far.example?subject=x      | true
+            ``   | ann@far.example  | Cc: ann@far.example                    | true
+            ``   | ann@far.example  | ~jo.ann@far.example o'ann@far.example  | false
+            ``   | ann@far.example  | ~ann@far.examples ann@far.example.net  | false
+            """)
+    void aWholeAddressMeansThatAddress(String field, String text, String message, boolean removed) throws IOException {
+        host.add(ANN, "INBOX", 1, message.startsWith("~") ? mail(message.substring(1)) : message + "\r\n" + mail(""));
+        var query = new MailQuery(
+                "",
+                field.isEmpty() ? List.of() : List.of(new MailQuery.Field(List.of(field), text)),
+                field.isEmpty() ? List.of(text) : List.of(),
+                0,
+                Long.MAX_VALUE,
+                0,
+                Set.of());
+        new ComplianceRequest.StartRemoval("a1", "me", UserSet.of(ANN.storedAs()), query, true).run(host.jobs());
+        assertThat(search(host)).hasSize(removed ? 0 : 1);
     }
 
     private static String mail(String body) {

@@ -32,10 +32,10 @@ record MailSelection(
         @Arg(value = "--folder NAME", kind = PLAIN, help = "Only in this folder and those below it.")
         Optional<String> folder,
 
-        @Arg(value = "--from TEXT", help = "With this in From.")
+        @Arg(value = "--from TEXT", help = "From this address or @DOMAIN; or with this text in From.")
         Optional<String> from,
 
-        @Arg(value = "--to TEXT", help = "With this in To, Cc or Bcc.")
+        @Arg(value = "--to TEXT", help = "The same for To, Cc or Bcc.")
         Optional<String> to,
 
         @Arg(value = "--subject TEXT", help = "With this in the subject.")
