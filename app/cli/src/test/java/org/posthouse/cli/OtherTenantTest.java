@@ -229,6 +229,32 @@ class OtherTenantTest extends TenantFixture {
     }
 
     @Test
+    void mailGetsTheFooterAsItLeavesTheTenant() throws IOException {
+        String writer = "writer@acme-foot.example";
+        String colleague = "colleague@acme.example";
+        String customer = "customer@zebra.example";
+        type("domain add acme-foot.example --tenant acme", "footer set acme-foot.example --text Registered");
+        addUsers(writer, colleague, customer);
+        type("alias add to-customer@acme.example " + customer, "alias add sales@zebra.example " + customer);
+        List<String> doors = List.of(customer, "to-customer@acme.example", "sales@zebra.example");
+        for (String to : doors) {
+            assertThat(submit(writer, writer, to, "our offer")).isEqualTo("accepted");
+        }
+        assertThat(submit(writer, writer, colleague, "our offer")).isEqualTo("accepted");
+        Wait.until("all messages", () -> inbox(customer) == doors.size() && inbox(colleague) == 1);
+
+        assertThat(withFooter(customer)).endsWith("SEARCH 1 2 3");
+        assertThat(withFooter(colleague)).endsWith("SEARCH");
+    }
+
+    private String withFooter(String user) throws IOException {
+        try (ImapClient imap = imap(user)) {
+            var _ = imap.command("EXAMINE INBOX");
+            return imap.command("SEARCH BODY Registered").getFirst().text().strip();
+        }
+    }
+
+    @Test
     void aCircleOfTwoTenantsEndsLikeOneWithAnotherServer() throws IOException {
         String keeper = "keeper@acme-ring.example";
         String archive = "archive@example.org";

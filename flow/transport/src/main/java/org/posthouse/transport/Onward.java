@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.posthouse.cluster.Capability;
 import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.cluster.directory.Tenants;
 import org.posthouse.delivery.Answer;
 import org.posthouse.delivery.OriginalToField;
 import org.posthouse.delivery.Outgoing;
@@ -19,6 +20,7 @@ import org.posthouse.delivery.rules.ForwardCheck;
 import org.posthouse.delivery.rules.SieveRules;
 import org.posthouse.directory.Redirects;
 import org.posthouse.link.Link;
+import org.posthouse.mail.Downgrade;
 import org.posthouse.mail.Octets;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
@@ -71,16 +73,42 @@ final class Onward {
         boolean blind =
                 first.attributes().has(Attributes.BLIND) && redirects.image().has(Capability.BLIND_RECIPIENTS);
         byte[] field = (blind ? OriginalToField.of(first.address()) : "").getBytes(StandardCharsets.UTF_8);
-        HandOver.Message sent = new HandOver.Message(
-                message.deliveryId(),
-                virtualServer,
-                message.sender(),
-                users,
-                message.stamp(),
-                message.length() + field.length,
-                BouncedOriginal.without(message.attributes()),
-                out -> copy(message, field, out));
-        return handOver(sent, first.attributes().has(Attributes.AWAITS_ROOM));
+        Downgrade.Source text = stored(message);
+        try {
+            Downgrade.Source leaving =
+                    entersOtherTenant(message, first) ? DomainFooter.apply(redirects.image(), text) : text;
+            HandOver.Message sent = new HandOver.Message(
+                    message.deliveryId(),
+                    virtualServer,
+                    message.sender(),
+                    users,
+                    message.stamp(),
+                    (leaving.equals(text) ? message.length() : length(leaving)) + field.length,
+                    BouncedOriginal.without(message.attributes()),
+                    out -> copy(leaving, field, out));
+            return handOver(sent, first.attributes().has(Attributes.AWAITS_ROOM));
+        } catch (StoreException | IOException e) {
+            LOG.info("delivery of {} deferred, its footer cannot be added: {}", message.deliveryId(), e.toString());
+            return Optional.empty();
+        }
+    }
+
+    private boolean entersOtherTenant(Queued message, Action.Onward whom) {
+        return message.attributes().writtenHere()
+                && message.attributes()
+                        .get(Attributes.ACCOUNT)
+                        .filter(account -> Tenants.apart(redirects.image().directory(), account, whom.user()))
+                        .isPresent();
+    }
+
+    private Downgrade.Source stored(Queued message) {
+        return () -> new BodyStream(from.bodies().open(message.bodyId()), message.length());
+    }
+
+    private static long length(Downgrade.Source text) throws IOException {
+        try (InputStream in = text.open()) {
+            return in.transferTo(OutputStream.nullOutputStream());
+        }
     }
 
     /// Tries once to put one of the [SentCopies] into a user's Sent folder. It has an id of its own, since that user
@@ -97,7 +125,7 @@ final class Onward {
                         message.stamp(),
                         message.length() + field.length,
                         SentCopies.attributes(),
-                        out -> copy(message, field, out)),
+                        out -> copy(stored(message), field, out)),
                 false);
     }
 
@@ -136,9 +164,8 @@ final class Onward {
     }
 
     /// @param field goes below the first line, which is Return-Path
-    private void copy(Queued message, byte[] field, OutputStream out) throws IOException {
-        try (MailStore.Body body = from.bodies().open(message.bodyId());
-                InputStream in = body.stream(0, message.length())) {
+    private static void copy(Downgrade.Source text, byte[] field, OutputStream out) throws IOException {
+        try (InputStream in = text.open()) {
             byte[] block = new byte[BLOCK_BYTES];
             if (field.length > 0) {
                 int length = in.readNBytes(block, 0, block.length);
