@@ -20,6 +20,7 @@ import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.cluster.coordinator.Coordinator;
 import org.posthouse.cluster.tables.TableKind;
+import org.posthouse.cluster.tables.TableKind.Nature;
 import org.posthouse.cluster.tables.TableKind.Owner;
 import org.posthouse.cluster.tables.TableKind.Restore;
 import org.posthouse.cluster.tables.TableKinds;
@@ -94,8 +95,64 @@ class RegistryTablesTest extends TenantFixture {
                 .contains("user.passkeys");
         apply(new Command.RemoveUser(now), new Command.AddUser(now, "x", Optional.empty(), 0));
         assertThat(holding(Owner.USER, stored(now))).isEmpty();
-        assertThat(holding(Owner.USER, stored))
-                .containsExactly("import-accounts", "legal-hold-ends", "legal-holds", "moving-users");
+        apply(UpdateRegistry.of("", Write.remove("legal-holds", stored + " more")));
+        apply(new Command.RemoveUser(now), new Command.RestoreUser(stored, ""));
+        apply(new Command.RemoveUser(now, Optional.of(Command.Remains.DELETE), ""));
+        apply(new Command.ReportSettled(stored, ""));
+        assertThat(holding(Owner.USER, stored)).containsExactly("import-accounts", "legal-hold-ends", "moving-users");
+    }
+
+    @Test
+    void aRestoredUserHasEachChoiceAndProtectionAndIsToldOfTheRest() {
+        String user = "back@acme.example";
+        for (TableKind kind : kinds(Owner.USER)) {
+            image = node.image();
+            apply(new Command.AddUser(user, "x", Optional.empty(), 0));
+            String key = stored(user) + " one";
+            apply(UpdateRegistry.of("", Write.put(kind.name(), key, "{}").withSecret("sealed")));
+            var before = image.registry().get(kind.name(), key);
+            apply(new Command.RemoveUser(user));
+            assertThat(RegistryTable.owner(image, key)).isEmpty();
+            Command restore = new Command.RestoreUser(user, "");
+            String said = Coordinator.decide(image, restore, 0).reply().message();
+            apply(restore);
+
+            var after = image.registry().get(kind.name(), key);
+            if (kind.nature() == Nature.NOTE) {
+                assertThat(said).endsWith("of before");
+            } else if (kind.nature() == Nature.ACCESS && kind.removal() != TableKind.Removal.BY_FEATURE) {
+                assertThat(after).as(kind.name()).isEmpty();
+                assertThat(said).endsWith("of before; not restored: " + kind.noun());
+            } else {
+                assertThat(after).as(kind.name()).isEqualTo(before);
+                assertThat(said).endsWith("of before; also back: " + kind.noun());
+            }
+        }
+    }
+
+    @Test
+    void eachTableOfAUserSaysWhatItHolds() {
+        assertThat(kinds(Owner.USER))
+                .filteredOn(kind -> kind.nature() != Nature.NOTE)
+                .allSatisfy(kind -> assertThat(kind.noun()).isNotEqualTo(kind.name()));
+        assertThat(kinds(Owner.USER))
+                .filteredOn(kind -> kind.nature() == Nature.PROTECTION)
+                .extracting(TableKind::name)
+                .contains("user.second-factors", "user.passkeys", "user.openid", "user.retention", "legal-holds");
+    }
+
+    @Test
+    void aRemovedUsersRulesAreNotListedAndComeBack() throws IOException {
+        String user = "exempt@acme.example";
+        addUsers(user);
+        type(
+                "retention set * never --user " + user + " --yes",
+                "role grant " + user + " help-desk --domain acme.example");
+        type("user remove " + user);
+        assertThat(type("retention list") + type("config export")).doesNotContain(user);
+        assertThat(type("user restore " + user)).contains("also back: retention rules; not restored: role");
+        assertThat(type("retention list")).contains(user);
+        type("user remove " + user);
     }
 
     @Test

@@ -2,6 +2,7 @@ package org.posthouse.admin;
 
 import org.posthouse.cluster.tables.TableKind;
 import org.posthouse.cluster.tables.TableKind.Export;
+import org.posthouse.cluster.tables.TableKind.Nature;
 import org.posthouse.cluster.tables.TableKind.Removal;
 import org.posthouse.cluster.tables.TableKind.Restore;
 import org.posthouse.cluster.tables.TableKind.Way;
@@ -11,7 +12,8 @@ import org.posthouse.cluster.tables.TableKind.Writer;
 public final class AdminTables implements TableKind.Declarations {
     public static final TableKind ROLES = TableKind.ofUser(
                     "user.roles", Writer.CLUSTER, Way.NONE, Removal.WITH_PERSON, Restore.ALWAYS, Export.NO)
-            .namingDomains(Roles::withoutDomain);
+            .namingDomains(Roles::withoutDomain)
+            .holding(Nature.ACCESS, "role");
 
     public static final TableKind TOKENS = TableKind.ofUser(
                     "user.tokens",
@@ -20,18 +22,22 @@ public final class AdminTables implements TableKind.Declarations {
                     Removal.WITH_PERSON,
                     Restore.UNLESS_REVOKED,
                     Export.NO)
-            .namingDomains(BearerTokens::withoutDomain);
+            .namingDomains(BearerTokens::withoutDomain)
+            .holding(Nature.ACCESS, "API tokens");
 
     public static final TableKind UNCONFIRMED = TableKind.ofUser(
                     "user.unconfirmed", Writer.CLUSTER, Way.NONE, Removal.WITH_PERSON, Restore.NEVER, Export.NO)
-            .namingDomains(Unconfirmed::withoutDomain);
+            .namingDomains(Unconfirmed::withoutDomain)
+            .holdingNotes();
 
     public static final TableKind ACCESS_RULES = TableKind.ofCluster("access-rules", Restore.ALWAYS);
 
     public static final TableKind WAY_ORIGINS = TableKind.ofUser(
-            "user.way-origins", Writer.CLUSTER, Way.NONE, Removal.WITH_PERSON, Restore.ALWAYS, Export.NO);
+                    "user.way-origins", Writer.CLUSTER, Way.NONE, Removal.WITH_PERSON, Restore.ALWAYS, Export.NO)
+            .holdingNotes();
 
     /// New ways into and out of accounts, until their users are told.
     public static final TableKind UNTOLD_WAYS = TableKind.ofUser(
-            "user.untold-ways", Writer.CLUSTER, Way.NONE, Removal.WITH_PERSON, Restore.NEVER, Export.NO);
+                    "user.untold-ways", Writer.CLUSTER, Way.NONE, Removal.WITH_PERSON, Restore.NEVER, Export.NO)
+            .holdingNotes();
 }

@@ -333,15 +333,15 @@ class AccessTest {
     }
 
     @Test
-    void everythingGoesWithItsUser() throws IOException {
+    void aRestoredUserNeedsHerSecondFactorAndHasNoToken() throws IOException {
         account().addAppPassword(PASSWORD, "phone");
         enrol();
         token(ANN);
         assertThat(cluster.image().registry().tables()).hasSize(5);
 
         cluster.run(new Command.RemoveUser(ANN));
-        assertThat(cluster.image().registry().tables()).isEmpty();
         cluster.run(new Command.RestoreUser(ANN, ""));
-        assertThat(role(signIn(ANN))).contains(Role.USER);
+        assertThat(cluster.image().registry().tables()).containsOnlyKeys("user.second-factors");
+        assertThat(role(signIn(ANN))).isEmpty();
     }
 }

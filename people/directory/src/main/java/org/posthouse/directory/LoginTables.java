@@ -2,6 +2,7 @@ package org.posthouse.directory;
 
 import org.posthouse.cluster.tables.TableKind;
 import org.posthouse.cluster.tables.TableKind.Export;
+import org.posthouse.cluster.tables.TableKind.Nature;
 import org.posthouse.cluster.tables.TableKind.Removal;
 import org.posthouse.cluster.tables.TableKind.Restore;
 import org.posthouse.cluster.tables.TableKind.Way;
@@ -10,23 +11,32 @@ import org.posthouse.cluster.tables.TableKind.Writer;
 /// The registry's tables that logins by mail programs depend on.
 public final class LoginTables implements TableKind.Declarations {
     public static final TableKind APP_PASSWORDS = TableKind.ofUser(
-            "user.app-passwords",
-            Writer.MANAGER,
-            new Way.Credential("app-password", "{name}", true),
-            Removal.WITH_PASSWORD,
-            Restore.UNLESS_REVOKED,
-            Export.NO);
+                    "user.app-passwords",
+                    Writer.MANAGER,
+                    new Way.Credential("app-password", "{name}", true),
+                    Removal.WITH_PASSWORD,
+                    Restore.UNLESS_REVOKED,
+                    Export.NO)
+            .holding(Nature.ACCESS, "app passwords");
 
     /// Whoever has one uses app passwords for mail. A restore leaves no user without.
     public static final TableKind SECOND_FACTORS = TableKind.ofUser(
-            "user.second-factors", Writer.MANAGER, Way.Other.SPECIAL, Removal.WITH_PERSON, Restore.ALWAYS, Export.NO);
+                    "user.second-factors",
+                    Writer.MANAGER,
+                    Way.Other.SPECIAL,
+                    Removal.WITH_PERSON,
+                    Restore.ALWAYS,
+                    Export.NO)
+            .holding(Nature.PROTECTION, "second factor");
 
     public static final TableKind FACTOR_RULES =
             TableKind.ofDomain("second-factor-rules", Writer.MANAGER_OF_ALL, Restore.ALWAYS, Export.WITH_TENANT);
 
     /// The account at the OpenID provider that may log in as the user. It narrows that way in.
     public static final TableKind OPENID = TableKind.ofUser(
-            "user.openid", Writer.MANAGER, Way.NONE, Removal.WITH_PERSON, Restore.UNLESS_REVOKED, Export.NO);
+                    "user.openid", Writer.MANAGER, Way.NONE, Removal.WITH_PERSON, Restore.UNLESS_REVOKED, Export.NO)
+            .holding(Nature.PROTECTION, "OpenID binding");
 
-    public static final TableKind SUBJECT_CLAIMS = TableKind.ofCluster("openid-subject-claims", Restore.ALWAYS);
+    public static final TableKind SUBJECT_CLAIMS = TableKind.ofCluster("openid-subject-claims", Restore.ALWAYS)
+            .holding(Nature.PROTECTION, "OpenID subject claims");
 }

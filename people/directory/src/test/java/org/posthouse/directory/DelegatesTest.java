@@ -189,7 +189,7 @@ class DelegatesTest extends LdapFixture {
         cluster.run(new Command.RemoveUser(INFO));
         cluster.run(new Command.RestoreUser(INFO, ""));
         assertThat(user("info").team()).isTrue();
-        assertThat(members()).isEmpty();
+        assertThat(members()).containsExactly(BOB);
     }
 
     @Test

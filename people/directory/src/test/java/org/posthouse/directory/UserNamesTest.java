@@ -239,8 +239,12 @@ class UserNamesTest extends LdapFixture {
         mention(at("old"));
         cluster.run(rename(at("old"), LEE, false));
         assertThat(mentions()).allMatch(text -> text.contains(LEE));
+        List<ScanRule> rules = cluster.image().mailFlow().scanning().rules();
         cluster.run(new Command.RemoveUser(LEE));
         assertThat(mentions()).containsExactly(BOB, "[]", "", "en", "");
+        cluster.run(new Command.RestoreUser(LEE, ""));
+        assertThat(mentions()).containsExactly(BOB, "[[" + LEE + "]]", LEE, "en," + LEE + ":de", LEE);
+        assertThat(cluster.image().mailFlow().scanning().rules()).isEqualTo(rules);
     }
 
     @Test

@@ -13,8 +13,10 @@ import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.directory.AddressingDecisions;
 import org.posthouse.cluster.directory.DirectoryDecisions;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.directory.FormerPlaces;
 import org.posthouse.cluster.directory.LegalHolds;
 import org.posthouse.cluster.directory.UserMentions;
+import org.posthouse.cluster.directory.UserReturn;
 import org.posthouse.cluster.tables.TableCleanup;
 import org.posthouse.cluster.tables.TableKind.Removal;
 
@@ -61,7 +63,8 @@ final class RemovedUsers {
         List<Event> events = new ArrayList<>(List.of(new Event.UserRemoved(address)));
         events.addAll(mail.events());
         events.addAll(UserMentions.removed(image, address));
-        events.addAll(TableCleanup.ofUser(image.registry(), user, Removal.WITH_OWNER));
+        events.addAll(TableCleanup.ofRemovedUser(image.registry(), user));
+        events.addAll(FormerPlaces.noted(image, user));
         return new Decision(
                 List.copyOf(events),
                 Reply.done("user " + address + " removed; " + mail.reply().message()));
@@ -141,17 +144,7 @@ final class RemovedUsers {
             return Decision.refused("the mail of " + name + " was deleted with virtual server "
                     + removed.user().virtualServer());
         }
-        return new Decision(
-                List.of(
-                        new Event.RemovedGone(removed.user().storedAs()),
-                        new Event.UserPut(removed.user().at(address).signedOutAfter(image))),
-                Reply.done(
-                        removed.user().team()
-                                ? "team mailbox " + address
-                                        + " is back with its mail; members, delegates and a forward have to be set anew"
-                                : "user " + address + " is back, with the mail and the password of before; a forward,"
-                                        + " list memberships and an hourly limit have to be set anew,"
-                                        + " as do team memberships, send-as, a role and a second factor"));
+        return UserReturn.decide(image, removed.user().at(address).signedOutAfter(image));
     }
 
     /// The owner has deleted the mail, or handed it over.
@@ -161,12 +154,19 @@ final class RemovedUsers {
             return Decision.unchanged("that is known");
         }
         return command.failure().isEmpty()
-                ? Decision.decided(new Event.RemovedGone(command.storeName()), "noted")
+                ? new Decision(gone(image, removed), Reply.done("noted"))
                 : Decision.decided(
                         new Event.RemovedPut(
                                 new DirectoryImage.Removed(removed.user(), removed.at(), 0, false, ""),
                                 "the mail of " + removed.user().address() + " is kept: " + command.failure()),
                         "it is kept");
+    }
+
+    private static List<Event> gone(ClusterImage image, DirectoryImage.Removed removed) {
+        List<Event> events =
+                new ArrayList<>(List.of(new Event.RemovedGone(removed.user().storedAs())));
+        events.addAll(TableCleanup.ofUser(image.registry(), removed.user(), Removal.WITH_OWNER));
+        return List.copyOf(events);
     }
 
     /// What has been kept for long enough is due; what went with its virtual server is gone.
@@ -176,7 +176,7 @@ final class RemovedUsers {
         for (DirectoryImage.Removed removed :
                 List.copyOf(draft.image().directory().removed().values())) {
             if (!draft.image().virtualServers().containsKey(removed.user().virtualServer())) {
-                draft.add(new Event.RemovedGone(removed.user().storedAs()));
+                gone(draft.image(), removed).forEach(draft::add);
             } else if (!removed.due()
                     && removed.until() != 0
                     && removed.until() <= earliest

@@ -9,6 +9,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.AddressingCommand;
 import org.posthouse.cluster.change.AddressingEvent;
 import org.posthouse.cluster.change.Decision;
+import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.flow.Connector;
 
 /// Decides commands about forwards, lists and hourly limits, whose addresses are canonical. Circles are not refused:
@@ -142,7 +143,12 @@ public final class AddressingDecisions {
                 .orElseGet(() -> ScimTables.forgetting(
                         image.registry(),
                         address,
-                        Decision.decided(new AddressingEvent.ListRemoved(address), "list " + address + " removed")));
+                        new Decision(
+                                Stream.concat(
+                                                Stream.of(new AddressingEvent.ListRemoved(address)),
+                                                FormerPlaces.without(image, address).stream())
+                                        .toList(),
+                                Reply.done("list " + address + " removed"))));
     }
 
     private static Decision noList(String address) {

@@ -112,8 +112,11 @@ public final class DelegationDecisions {
         }
         User mailbox = image.directory().users().get(address);
         User user = mailbox.withTeam(false).enabled(false).receiveOnly(mailbox.takesMail());
+        List<Event> events = new ArrayList<>(
+                List.of(new Event.UserPut(user), new AddressingEvent.DelegationPut(address, Delegation.NONE)));
+        events.addAll(FormerPlaces.without(image, address));
         return new Decision(
-                List.of(new Event.UserPut(user), new AddressingEvent.DelegationPut(address, Delegation.NONE)),
+                List.copyOf(events),
                 Reply.done(address + " is a user now, without members or delegates, and can log in after "
                         + (user.ldap().isPresent() ? "" : "'posthouse user password' and ")
                         + "'posthouse user enable'"));

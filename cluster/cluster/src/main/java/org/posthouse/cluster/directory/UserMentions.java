@@ -27,7 +27,7 @@ public final class UserMentions {
     public static final String JOURNAL = "journal";
 
     /// The property of an IMAP resource that lists users.
-    private static final String SHARED_ADMINISTRATORS = "shared-administrators";
+    static final String SHARED_ADMINISTRATORS = "shared-administrators";
 
     private final ClusterImage image;
 

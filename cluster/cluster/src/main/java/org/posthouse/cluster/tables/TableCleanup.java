@@ -3,7 +3,6 @@ package org.posthouse.cluster.tables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.posthouse.cluster.Registry;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.RegistryUpdated;
@@ -19,15 +18,25 @@ public final class TableCleanup {
 
     /// @param occasion what happens to the user
     public static List<Event> ofUser(Registry registry, DirectoryImage.User user, Removal occasion) {
-        return event(removals(
-                registry,
-                kind -> kind.owner() == Owner.USER && kind.removal().compareTo(occasion) <= 0,
-                user.storedAs()));
+        return event(removals(registry, kind -> goes(kind, occasion), user.storedAs()));
+    }
+
+    /// For a user who is removed, and may be restored.
+    public static List<Event> ofRemovedUser(Registry registry, DirectoryImage.User user) {
+        return event(removals(registry, TableCleanup::endsAtRemoval, user.storedAs()));
+    }
+
+    public static boolean endsAtRemoval(TableKind kind) {
+        return goes(kind, Removal.WITH_OWNER) && !kind.comesBack();
+    }
+
+    private static boolean goes(TableKind kind, Removal occasion) {
+        return kind.owner() == Owner.USER && kind.removal().compareTo(occasion) <= 0;
     }
 
     public static List<Event> ofDomains(Registry registry, List<String> domains) {
         List<Write> writes = new ArrayList<>();
-        kinds(registry).forEach(kind -> kind.withoutDomain()
+        TableKinds.in(registry).forEach(kind -> kind.withoutDomain()
                 .ifPresent(edit -> registry.table(kind.name()).forEach((key, entry) -> {
                     String value = entry.value();
                     for (String domain : domains) {
@@ -45,12 +54,8 @@ public final class TableCleanup {
         return event(removals(registry, kind -> kind.owner() == Owner.TENANT, tenant));
     }
 
-    private static Stream<TableKind> kinds(Registry registry) {
-        return registry.tables().keySet().stream().map(TableKinds::of);
-    }
-
     private static List<Write> removals(Registry registry, Predicate<TableKind> concerned, String whose) {
-        return kinds(registry)
+        return TableKinds.in(registry)
                 .filter(concerned)
                 .flatMap(
                         kind -> kind.entriesOf(registry, whose).map(entry -> Write.remove(kind.name(), entry.getKey())))

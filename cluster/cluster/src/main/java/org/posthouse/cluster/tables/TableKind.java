@@ -17,6 +17,7 @@ import org.posthouse.cluster.directory.UserRecords;
 ///
 /// @param sharedChars how much all owners together may store. Beyond it, each still has a share of its own.
 /// @param withoutDomain see [#namingDomains]
+/// @param nature and `noun`: see [#holding]
 public record TableKind(
         String name,
         Owner owner,
@@ -26,7 +27,9 @@ public record TableKind(
         Restore restore,
         Export export,
         int sharedChars,
-        Optional<BinaryOperator<String>> withoutDomain) {
+        Optional<BinaryOperator<String>> withoutDomain,
+        Nature nature,
+        String noun) {
     private static final Pattern AROUND_DOMAIN = Pattern.compile("(?s)^@|[ /].*");
 
     /// A class whose public constants declare tables. Its module names it in `META-INF/services`.
@@ -66,9 +69,20 @@ public record TableKind(
         WITH_PASSWORD,
         /// When the user becomes a team mailbox.
         WITH_PERSON,
+        /// What a user [keeps][TableKind#comesBack] goes only with the mail.
         WITH_OWNER,
         /// They outlive their owner, until their feature removes them.
         BY_FEATURE
+    }
+
+    /// What the entries are to their owner. `user restore` and a rescue go by it, and name what they do not carry.
+    public enum Nature {
+        CHOICE,
+        PROTECTION,
+        /// A power or a way in that somebody has to give again.
+        ACCESS,
+        /// The cluster's own bookkeeping, which nobody misses.
+        NOTE
     }
 
     /// What the restore of a cluster does with the saved entries.
@@ -138,20 +152,40 @@ public record TableKind(
 
     private static TableKind of(
             String name, Owner owner, Writer writer, Way way, Removal removal, Restore restore, Export export) {
+        Nature nature = owner == Owner.USER ? Nature.ACCESS : restore == Restore.NEVER ? Nature.NOTE : Nature.CHOICE;
+        int chars = UpdateRegistry.TABLE_CHARS_MAX;
+        return new TableKind(name, owner, writer, way, removal, restore, export, chars, Optional.empty(), nature, name);
+    }
+
+    /// The same with what its entries are. A user's table that does not say is taken for access.
+    ///
+    /// @param words for an owner's entries in a result, such as `second factor`
+    public TableKind holding(Nature what, String words) {
         return new TableKind(
-                name, owner, writer, way, removal, restore, export, UpdateRegistry.TABLE_CHARS_MAX, Optional.empty());
+                name, owner, writer, way, removal, restore, export, sharedChars, withoutDomain, what, words);
+    }
+
+    /// The same for the cluster's own bookkeeping.
+    public TableKind holdingNotes() {
+        return holding(Nature.NOTE, name);
+    }
+
+    /// Whether a removed user keeps the entries, for `user restore`. Until then they belong to nobody who can be found.
+    public boolean comesBack() {
+        return nature != Nature.ACCESS && restore != Restore.NEVER;
     }
 
     /// The same with more room for all owners together.
     public TableKind sharing(int chars) {
-        return new TableKind(name, owner, writer, way, removal, restore, export, chars, withoutDomain);
+        return new TableKind(name, owner, writer, way, removal, restore, export, chars, withoutDomain, nature, noun);
     }
 
     /// The same for values that name domains, which the next holder of a domain must not inherit.
     ///
     /// @param edit given a value and a domain that is removed, returns the new value; `""` removes the entry
     public TableKind namingDomains(BinaryOperator<String> edit) {
-        return new TableKind(name, owner, writer, way, removal, restore, export, sharedChars, Optional.of(edit));
+        return new TableKind(
+                name, owner, writer, way, removal, restore, export, sharedChars, Optional.of(edit), nature, noun);
     }
 
     /// Returns the name of a key's owner, as the key spells it.

@@ -6,6 +6,8 @@ import java.util.Collections;
 import java.util.ServiceLoader;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.posthouse.cluster.Registry;
 import org.posthouse.cluster.directory.UserRecords;
 
 /// The tables that the program's modules declare.
@@ -34,6 +36,18 @@ public final class TableKinds {
                         TableKind.Restore.UNLESS_REVOKED,
                         TableKind.Export.NO)
                 : TableKind.ofCluster(name, TableKind.Restore.ALWAYS);
+    }
+
+    /// Returns the tables that have entries.
+    public static Stream<TableKind> in(Registry registry) {
+        return registry.tables().keySet().stream().map(TableKinds::of);
+    }
+
+    /// Returns the tables in which a user has more than the cluster's notes.
+    public static Stream<TableKind> ofUser(Registry registry, String storedAs) {
+        return in(registry)
+                .filter(kind -> kind.owner() == TableKind.Owner.USER && kind.nature() != TableKind.Nature.NOTE)
+                .filter(kind -> kind.entriesOf(registry, storedAs).findAny().isPresent());
     }
 
     private static SortedMap<String, TableKind> load() {

@@ -2,6 +2,7 @@ package org.posthouse.cluster.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Plans;
+import org.posthouse.cluster.change.AddressingCommand;
 import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Command.Remains;
@@ -18,12 +20,19 @@ import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.directory.FormerPlaces;
+import org.posthouse.cluster.directory.Forward;
 import org.posthouse.cluster.directory.LegalHolds;
+import org.posthouse.cluster.directory.MailingList;
+import org.posthouse.cluster.directory.SendRight;
 import org.posthouse.cluster.heartbeat.Facts;
 
 /// What becomes of a removed user, of the mail, and of the address.
 class RemovedUsersTest {
+    private static final String ANN = "ann@example.org";
     private static final String BOB = "bob@example.org";
+    private static final String EVE = "eve@example.org";
+    private static final String TEAM = "help@example.org";
 
     private ClusterImage image;
     private long now = 1000;
@@ -175,6 +184,89 @@ class RemovedUsersTest {
         assertThat(image.directory().users().get("bob.old@example.org").storedAs())
                 .isEqualTo(before.storedAs());
         assertThat(bob().storedAs()).isNotEqualTo(before.storedAs());
+    }
+
+    private void join(String list) {
+        accepted(new AddressingCommand.AddList(
+                new MailingList(list, ANN, MailingList.Posting.OWNER, List.of(BOB), List.of(ANN, BOB))));
+    }
+
+    private void giveBobPlaces() {
+        join("all@example.org");
+        accepted(
+                new AddressingCommand.AddTeamMailbox(TEAM, Optional.empty(), 0, "", List.of(BOB), SendRight.ON_BEHALF));
+        accepted(new AddressingCommand.SetSendRight(ANN, List.of(BOB), SendRight.ON_BEHALF));
+        accepted(new AddressingCommand.SetSendRight(BOB, List.of(EVE), SendRight.AS));
+        accepted(new AddressingCommand.SetHourlyLimit(BOB, Optional.of(7)));
+        accepted(new AddressingCommand.SetForward(
+                new Forward(BOB, List.of(EVE, "bob@far.example"), false, Optional.of(Forward.SetBy.USER))));
+    }
+
+    @Test
+    void comesBackToEveryPlaceInTheDirectory() {
+        giveBobPlaces();
+        accepted(new AddressingCommand.SetLocked(BOB, true));
+        ClusterImage before = image;
+        accepted(new Command.RemoveUser(BOB));
+        assertThat(image.directory().removed(Collections.emptySortedMap()).toString())
+                .doesNotContain(BOB);
+
+        assertThat(accepted(new Command.RestoreUser(BOB, "")).message())
+                .contains("lock", "hourly limit", "forward to bob@far.example", "membership of " + TEAM)
+                .doesNotContain("not restored");
+        assertThat(bob().locked()).isTrue();
+        assertThat(image.directory().users(before.directory().users())).isEqualTo(before.directory());
+        assertThat(image.registry().table(FormerPlaces.TABLE)).isEmpty();
+    }
+
+    @Test
+    void placesFollowRenamesAndNeverGoToTheNextHolderOfAnAddress() {
+        giveBobPlaces();
+        accepted(new Command.RemoveUser(BOB));
+        String anna = "anna@example.org";
+        accepted(new AddressingCommand.RenameUser(ANN, anna, false, ANN, anna));
+        accepted(user(ANN, "vs1"));
+        accepted(new Command.RemoveUser(EVE, Optional.of(Remains.DELETE), ""));
+        accepted(new Command.ReportSettled(
+                image.directory().removed(EVE).orElseThrow().user().storedAs(), ""));
+        accepted(user(EVE, "vs1"));
+        accepted(new AddressingCommand.EndTeamMailbox(TEAM));
+        accepted(new AddressingCommand.RemoveList("all@example.org"));
+        accepted(user(BOB, "vs1"));
+        join("all@example.org");
+
+        String old = "bob.old@example.org";
+        assertThat(accepted(new Command.RestoreUser(BOB, old)).message())
+                .endsWith("not restored: forward to " + EVE + ", membership of all@example.org, right to post to"
+                        + " all@example.org, membership of " + TEAM + ", delegate " + EVE);
+        DirectoryImage directory = image.directory();
+        assertThat(directory.delegations()).containsOnlyKeys(anna);
+        assertThat(directory.delegation(anna).delegates()).containsOnlyKeys(old);
+        assertThat(directory.lists().toString()).doesNotContain(old);
+        assertThat(directory.forwards().get(old).targets()).containsExactly("bob@far.example");
+        assertThat(directory.forwards().get(old).keepCopy()).isTrue();
+        assertThat(directory.hourlyLimits()).containsOnlyKeys(old);
+    }
+
+    @Test
+    void aTeamAndItsMemberFindEachOtherInEitherOrder() {
+        giveBobPlaces();
+        var before = image.directory().delegations();
+        for (List<String> order : List.of(List.of(BOB, TEAM), List.of(TEAM, BOB))) {
+            order.forEach(address -> accepted(new Command.RemoveUser(address)));
+            assertThat(accepted(new Command.RestoreUser(order.getFirst(), "")).message())
+                    .contains("until that is restored too");
+            accepted(new Command.RestoreUser(order.getLast(), ""));
+            assertThat(image.directory().delegations()).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void aRemovalThatLeftNoRecordIsSaidToBeIncomplete() {
+        var removed = new DirectoryImage.Removed(bob(), now, 0, false, "");
+        var events = List.<Event>of(new Event.UserRemoved(BOB), new Event.RemovedPut(removed));
+        image = image.apply(new Change(image.version(), now, events)).image();
+        assertThat(accepted(new Command.RestoreUser(BOB, "")).message()).contains("not restored", "second factor");
     }
 
     /// An older node could not read what it would be told.

@@ -17,7 +17,8 @@ import org.posthouse.operations.Invocation;
 /// Remembers which removals `--prune` has made. The file may undo those, but not a person's.
 public final class PrunedUsers implements TableKind.Declarations {
     /// A key stands for one removal, and names nobody.
-    public static final TableKind TABLE = TableKind.ofCluster("pruned-users", TableKind.Restore.ALWAYS);
+    public static final TableKind TABLE =
+            TableKind.ofCluster("pruned-users", TableKind.Restore.ALWAYS).holdingNotes();
 
     static boolean has(ClusterImage image, Removed removed) {
         return image.registry().table(TABLE.name()).containsKey(key(removed));

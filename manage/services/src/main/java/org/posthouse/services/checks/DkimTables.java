@@ -7,6 +7,7 @@ import org.posthouse.cluster.tables.TableKind.Writer;
 
 /// The registry's table of what DNS has shown of each domain's DKIM keys.
 public final class DkimTables implements TableKind.Declarations {
-    public static final TableKind SIGHTINGS =
-            TableKind.ofDomain("dkim-sightings", Writer.CLUSTER, Restore.ALWAYS, Export.NO);
+    public static final TableKind SIGHTINGS = TableKind.ofDomain(
+                    "dkim-sightings", Writer.CLUSTER, Restore.ALWAYS, Export.NO)
+            .holdingNotes();
 }

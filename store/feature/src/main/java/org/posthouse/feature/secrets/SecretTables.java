@@ -5,5 +5,6 @@ import org.posthouse.cluster.tables.TableKind.Restore;
 
 /// The registry's table of rotating secrets.
 public final class SecretTables implements TableKind.Declarations {
-    public static final TableKind ROTATING = TableKind.ofCluster("rotating-secrets", Restore.ALWAYS);
+    public static final TableKind ROTATING =
+            TableKind.ofCluster("rotating-secrets", Restore.ALWAYS).holdingNotes();
 }

@@ -69,6 +69,13 @@ final class AccountSteps {
         scene.settle();
         new Inspector(scene).checkMail(user);
         leaveGroups(scene, user);
+        if (user.restorable) {
+            // The model does not know which of these grants a restore would bring back.
+            user.delegates.forEach(delegate -> revoke(scene, user, delegate));
+            scene.model.accounts().stream()
+                    .filter(other -> other.delegates.contains(user))
+                    .forEach(other -> revoke(scene, other, user));
+        }
         user.aliases.forEach(alias -> scene.operator.run("alias remove " + alias, "no alias"));
         user.aliases.clear();
         boolean handed = step.says(1, "handed to zoe");
@@ -84,7 +91,6 @@ final class AccountSteps {
                 "no user|removed");
         scene.movesPaused = false;
         user.standing = Standing.REMOVED;
-        user.forwarding = Persona.Forwarding.OFF;
         user.administersShared = false;
         user.delegates.clear();
         scene.model.accounts().forEach(other -> other.delegates.remove(user));
@@ -97,6 +103,10 @@ final class AccountSteps {
                             new Place(user + "/" + place.folder(), place.label()), user.mail, place));
             new Inspector(scene).checkMail(scene.model.zoe);
         }
+    }
+
+    private static void revoke(SimScene scene, Persona owner, Persona delegate) {
+        scene.operator.run("send-as revoke " + owner + " " + delegate, "no grant");
     }
 
     private static void leaveGroups(SimScene scene, Persona user) {
