@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.posthouse.calendars.CollectionId;
 import org.posthouse.calendars.StoredCollection;
 import org.posthouse.calendars.UserCollections;
 import org.posthouse.calendars.format.CalendarItems;
@@ -137,7 +136,7 @@ public final class Availability {
     /// From all of a user's calendars that count (RFC 6638, 9.1). The caller finishes it.
     static FreeBusy busy(UserCollections collections, People people, TimeRange range, String exceptUid) {
         FreeBusy busy = new FreeBusy(range, address -> people.identity(address).equals(collections.user()));
-        for (StoredCollection calendar : collections.all(CollectionId.Type.CALENDAR)) {
+        for (StoredCollection calendar : collections.ownCalendars()) {
             if (counts(calendar)) {
                 Optional<String> except = calendar.nameOfUid(exceptUid);
                 busy.addAll(calendar, name -> !except.equals(Optional.of(name)), zone(calendar));

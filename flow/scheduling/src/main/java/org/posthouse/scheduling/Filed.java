@@ -10,9 +10,9 @@ import org.posthouse.calendars.format.CalendarItems;
 
 /// An item, and where it is.
 record Filed(StoredCollection calendar, String name, StoredItem item) {
-    /// In all of a user's calendars.
+    /// In all of a user's own calendars.
     static Stream<Filed> withUid(UserCollections collections, String uid) {
-        return collections.all(CollectionId.Type.CALENDAR).stream()
+        return collections.ownCalendars().stream()
                 .flatMap(calendar -> calendar
                         .nameOfUid(uid)
                         .flatMap(name -> calendar.item(name).map(item -> new Filed(calendar, name, item)))

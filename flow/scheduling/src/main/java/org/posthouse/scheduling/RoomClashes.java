@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.posthouse.calendars.CollectionId;
 import org.posthouse.calendars.StoredCollection;
 import org.posthouse.calendars.UserCollections;
 import org.posthouse.calendars.format.ItemBudget;
@@ -121,7 +120,7 @@ public record RoomClashes(LocalNode node) implements Feature {
         List<Time> times = new ArrayList<>();
         int events = 0;
         int unchecked = 0;
-        for (StoredCollection calendar : collections.all(CollectionId.Type.CALENDAR)) {
+        for (StoredCollection calendar : collections.ownCalendars()) {
             var coming = new TimeRange(clock.instant(), TimeRange.ALWAYS.end());
             for (String name :
                     Availability.counts(calendar) ? calendar.list(coming).keySet() : Set.<String>of()) {

@@ -139,6 +139,14 @@ public final class UserCollections {
         return Stream.concat(find(type.first()).stream(), others).toList();
     }
 
+    /// Returns the calendars whose meetings, times and reminders are the user's. Those that release 0.4.0 or an earlier
+    /// one has handed over are somebody else's.
+    public List<StoredCollection> ownCalendars() {
+        return all(CollectionId.Type.CALENDAR).stream()
+                .filter(each -> !CollectionHandOver.isVerbatim(each))
+                .toList();
+    }
+
     void requireRoomFor(CollectionId.Type type, long more) {
         if (all(type).size() + more > COLLECTIONS_MAX) {
             throw new StoreException(

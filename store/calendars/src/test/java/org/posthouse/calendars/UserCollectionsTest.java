@@ -108,6 +108,6 @@ class UserCollectionsTest extends CollectionsFixture {
                 .containsExactlyInAnyOrder(
                         "Calendar []", "ann@example.org [a]", "ann@example.org - Trips & more [b, c]");
         assertThat(heir.all(ADDRESS_BOOK)).hasSize(1);
-        assertThat(heir.usedBytes()).isEqualTo(collections().usedBytes());
+        assertThat(heir.usedBytes()).isEqualTo(collections().usedBytes() + 3L * "TRANSP:TRANSPARENT\r\n".length());
     }
 }

@@ -16,7 +16,6 @@ import org.posthouse.activesync.protocol.Times;
 import org.posthouse.activesync.sync.SyncPoint;
 import org.posthouse.activesync.wbxml.Element;
 import org.posthouse.activesync.wbxml.InvalidElementException;
-import org.posthouse.calendars.CollectionId;
 import org.posthouse.calendars.StoredCollection;
 import org.posthouse.calendars.UserCollections;
 import org.posthouse.jmap.mime.MimeMessage;
@@ -71,7 +70,7 @@ public final class MeetingResponseCommand implements PhoneCommand {
         }
         InvitationReader.Invitation invitation = invitation(call, itemId);
         UserCollections collections = OwnCollection.open(call);
-        StoredCollection calendar = collections.all(CollectionId.Type.CALENDAR).stream()
+        StoredCollection calendar = collections.ownCalendars().stream()
                 .filter(each -> each.nameOfUid(invitation.uid()).isPresent())
                 .findFirst()
                 .orElseGet(() -> CalendarPreferences.of(collections).calendar(collections));

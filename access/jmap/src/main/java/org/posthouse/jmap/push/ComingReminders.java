@@ -87,7 +87,7 @@ public final class ComingReminders {
         }
         Map<CollectionId, Known> next = new HashMap<>();
         calendars = Budget.part(Budget.STEPS_MAX, () -> {
-            collections.all(CollectionId.Type.CALENDAR).forEach(each -> next.put(each.id(), read(each)));
+            collections.ownCalendars().forEach(each -> next.put(each.id(), read(each)));
             return next;
         });
         collections.confirm();
