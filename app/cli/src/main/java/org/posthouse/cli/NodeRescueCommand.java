@@ -41,7 +41,7 @@ final class NodeRescueCommand extends LocalCommand implements Callable<Integer> 
     public Integer call() throws IOException {
         RescueReport.Summary summary = NodeRescue.run(node(), to, this::tell);
         say(json.wanted() ? JsonMappers.INDENTED.writeValueAsString(summary) : summary.text());
-        return summary.complete() ? 0 : EXIT_INCOMPLETE;
+        return summary.losses() == 0 ? 0 : EXIT_INCOMPLETE;
     }
 
     private Path node() throws IOException {

@@ -8,7 +8,7 @@ import org.posthouse.cluster.tables.TableKind.Restore;
 import org.posthouse.cluster.tables.TableKind.Way;
 import org.posthouse.cluster.tables.TableKind.Writer;
 
-/// A credential that the product knows only by this declaration.
+/// A credential and a protection that the product knows only by these declarations.
 public final class MadeUpTables implements TableKind.Declarations {
     public static final TableKind BADGES = TableKind.ofUser(
                     "user.badges",
@@ -18,4 +18,8 @@ public final class MadeUpTables implements TableKind.Declarations {
                     Restore.UNLESS_REVOKED,
                     Export.NO)
             .holding(Nature.ACCESS, "badges");
+
+    public static final TableKind CURFEWS = TableKind.ofUser(
+                    "user.curfews", Writer.MANAGER, Way.NONE, Removal.WITH_PERSON, Restore.ALWAYS, Export.NO)
+            .holding(Nature.PROTECTION, "curfew");
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,13 +21,19 @@ import org.posthouse.cluster.change.TenantCommand;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.cluster.coordinator.Coordinator;
+import org.posthouse.cluster.directory.Forward;
 import org.posthouse.cluster.tables.TableKind;
 import org.posthouse.cluster.tables.TableKind.Nature;
 import org.posthouse.cluster.tables.TableKind.Owner;
 import org.posthouse.cluster.tables.TableKind.Restore;
 import org.posthouse.cluster.tables.TableKinds;
+import org.posthouse.compliance.RetentionRule;
 import org.posthouse.feature.RegistryTable;
+import org.posthouse.feature.secrets.Keyring;
+import org.posthouse.http.Totp;
 import org.posthouse.operations.client.ClusterControl;
+import org.posthouse.operations.rescue.NodeRescue;
+import org.posthouse.operations.rescue.RescueReport;
 import org.posthouse.wire.JsonMappers;
 
 /// What follows from the declarations of all modules' tables.
@@ -64,6 +72,10 @@ class RegistryTablesTest extends TenantFixture {
     }
 
     private String stored(String address) {
+        return stored(image, address);
+    }
+
+    private static String stored(ClusterImage image, String address) {
         return image.directory().users().get(address).storedAs();
     }
 
@@ -261,6 +273,70 @@ class RegistryTablesTest extends TenantFixture {
         addUsers(user);
         assertThat(badgeIds(user)).isEmpty();
         assertThat(badges.all(node.image())).isEmpty();
+    }
+
+    @Test
+    void safeguardsHoldAfterTheImportOfARescue() throws IOException {
+        String careful = "careful@example.org";
+        String robbed = "robbed@example.org";
+        addUsers(careful, robbed);
+        Totp key = Totp.draw();
+        try (Web browser = web()) {
+            browser.post("/sign-in", "address=" + careful + "&password=" + PASSWORD);
+            browser.post(
+                    "/account/second-factor",
+                    "password=" + PASSWORD + "&key=" + key.secret() + "&code=" + key.code(System.currentTimeMillis()));
+        }
+        submit(UpdateRegistry.of("", Write.put(MadeUpTables.CURFEWS.name(), stored(node.image(), careful), "{}")));
+        submit(new AddressingCommand.SetForward(new Forward(careful, List.of("home@far.example"), true)));
+        type("hold add " + careful, "retention set * never --user " + careful + " --yes");
+        type("forward set " + robbed + " thief@far.example", "user lock " + robbed);
+
+        RescueReport.Summary rescued = rescue();
+        assertThat(rescued.leftOut()).contains("forwards that were not in force: " + robbed + " to thief@far.example");
+        assertThat(rescued.text()).containsPattern("Left out: sessions: .*" + careful);
+        // The addresses go to new users, as in a new cluster.
+        for (String user : List.of(careful, robbed)) {
+            type("user remove " + user + " --keep");
+            addUsers(user);
+        }
+        type("apply ~/rescued/directory.yaml --yes", "user import ~/rescued/users.csv --replace-passwords");
+
+        image = node.image();
+        assertThat(image.directory().isLocked(robbed)).isTrue();
+        assertThat(image.directory().forwards()).doesNotContainKey(robbed);
+        assertThat(image.directory().forwards().get(careful))
+                .isEqualTo(new Forward(careful, List.of("home@far.example"), true));
+        assertThat(holding(Owner.USER, stored(careful))).contains("legal-holds", "user.curfews");
+        assertThat(RetentionRule.OF_USERS.ownedBy(image, stored(careful)))
+                .containsExactly(new RetentionRule(stored(careful), "*", RetentionRule.NEVER));
+        try (Web program = web().user(careful)) {
+            assertThat(program.send("GET", "/jmap/session", "").status()).isEqualTo(401);
+        }
+        String sealed = image.registry()
+                .get("user.second-factors", stored(careful))
+                .orElseThrow()
+                .secret();
+        assertThat(new Keyring(local.folder().resolve(Keyring.FILE)).open(Keyring.Purpose.TOTP, sealed))
+                .isEqualTo(key.secret());
+
+        type("user unlock " + robbed, "apply ~/rescued/directory.yaml --yes");
+        assertThat(node.image().directory().isLocked(robbed)).isFalse();
+    }
+
+    /// Rescues a copy of the node's configuration.
+    private RescueReport.Summary rescue() throws IOException {
+        Path copy = folder.resolve("copy");
+        for (String part : List.of("raft/cluster", Keyring.FILE)) {
+            try (Stream<Path> files = Files.walk(local.folder().resolve(part))) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    Path to = copy.resolve(local.folder().relativize(file));
+                    Files.createDirectories(to.getParent());
+                    Files.copy(file, to);
+                }
+            }
+        }
+        return NodeRescue.run(copy, folder.resolve("rescued"), _ -> {});
     }
 
     private void submit(Command command) throws IOException {

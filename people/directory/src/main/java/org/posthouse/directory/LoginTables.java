@@ -29,8 +29,9 @@ public final class LoginTables implements TableKind.Declarations {
                     Export.NO)
             .holding(Nature.PROTECTION, "second factor");
 
-    public static final TableKind FACTOR_RULES =
-            TableKind.ofDomain("second-factor-rules", Writer.MANAGER_OF_ALL, Restore.ALWAYS, Export.WITH_TENANT);
+    public static final TableKind FACTOR_RULES = TableKind.ofDomain(
+                    "second-factor-rules", Writer.MANAGER_OF_ALL, Restore.ALWAYS, Export.WITH_TENANT)
+            .holding(Nature.PROTECTION, "required second factors");
 
     /// The account at the OpenID provider that may log in as the user. It narrows that way in.
     public static final TableKind OPENID = TableKind.ofUser(

@@ -48,7 +48,7 @@ class RescueClusterTest {
             Files.move(folder.resolve("pid"), old.folder().resolve("n1/run/pid"));
             old.command("node", "kill", "n1");
             assertThat(old.command("node", "rescue", "n1", "--json", "--to", folder + "/intact"))
-                    .containsIgnoringWhitespaces("\"complete\": true", "\"notes\": []");
+                    .containsIgnoringWhitespaces("\"losses\": 0", "\"notes\": []");
             damage(old.folder());
             assertThat(shell(old, page.subList(0, 1), 3)).contains("cannot read log entry", "are unknown: 1");
         }
@@ -56,6 +56,7 @@ class RescueClusterTest {
             assertThat(shell(fresh, page.subList(1, page.size()), 0))
                     .contains("1 event, task or contact imported", "Active: rules");
             assertThat(mail(fresh)).hasSize(2).isEqualTo(mail);
+            assertThat(fresh.command("hold", "list")).contains(BOSS);
             assertThat(fresh.command("config", "export")).contains("tenant: acme", "sales@example.org");
             fresh.command("apply", folder + "/rescued/settings.yaml", "--yes");
             assertThat(fresh.command("import", "files", ANN, folder + "/rescued/lost+found", "--into", "Rescued"))
@@ -90,6 +91,7 @@ class RescueClusterTest {
                         "DTSTART:20270101T120000Z",
                         "END:VEVENT",
                         "END:VCALENDAR"));
+        node.command("hold", "add", BOSS);
         node.command("import", "sieve", ANN, file("rules.sieve", "keep;"));
         for (String user : List.of(ANN, BOSS)) {
             try (ImapClient imap = ImapClient.login(node.imapDoor(user), user, PASSWORD, Wait.PATIENCE)) {

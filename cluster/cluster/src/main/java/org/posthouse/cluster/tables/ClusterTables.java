@@ -24,7 +24,8 @@ import org.posthouse.cluster.tables.TableKind.Writer;
 /// The registry's tables that the cluster's own decisions use.
 public final class ClusterTables implements TableKind.Declarations {
     /// A cluster that is restored for a test must not write to the original's backup.
-    public static final TableKind BACKUP = TableKind.ofCluster(BackupStatus.TABLE, Restore.NEVER);
+    public static final TableKind BACKUP =
+            TableKind.ofCluster(BackupStatus.TABLE, Restore.NEVER).holding(Nature.CHOICE, "the setup of backups");
 
     public static final TableKind DRAINS =
             TableKind.ofCluster("drained-since", Restore.ALWAYS).holdingNotes();

@@ -42,6 +42,7 @@ final class ConfigKinds {
                     UP_TO_LDAP,
                     List.of(RuleKinds.connectors()),
                     MailboxKinds.all(),
+                    List.of(Safeguards.KIND), // Locks come before forwards.
                     AddressKinds.all(),
                     SettingKinds.all(),
                     RuleKinds.all(),

@@ -25,7 +25,8 @@ import org.posthouse.replication.DamagedFiles;
 import org.posthouse.replication.GroupRemains;
 import org.posthouse.services.machine.DetachedProcesses;
 
-/// Finds the groups in a stopped node's folder, and has each written out. It reads only `raft/` and `store/`.
+/// Finds the groups in a stopped node's folder, and has each written out. It reads only `raft/`, `store/` and
+/// the keys of the secrets.
 public final class NodeRescue {
     private static final String QUARANTINED = "\\.quarantined-\\d+";
     private static final String GROUP = "[a-z0-9][-a-z0-9]*(" + QUARANTINED + ")?";
@@ -73,7 +74,7 @@ public final class NodeRescue {
     private RescueReport.Summary run() throws IOException {
         ImageRescue.Rescued image =
                 ImageRescue.read(logs(ClusterImage.CLUSTER_GROUP).getFirst(), report);
-        RescuedUsers users = new RescuedUsers(image, to, report);
+        RescuedUsers users = new RescuedUsers(image, node, to, report);
         List<String> groups = Stream.of("raft", "store")
                 .flatMap(part -> DamagedFiles.list(node.resolve(part), GROUP, report).stream())
                 .map(folder -> folder.getFileName().toString().replaceFirst(QUARANTINED, ""))

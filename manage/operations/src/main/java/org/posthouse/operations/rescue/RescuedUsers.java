@@ -3,13 +3,16 @@ package org.posthouse.operations.rescue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,36 +24,56 @@ import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.cluster.directory.Forward;
+import org.posthouse.cluster.directory.ForwardPolicy;
+import org.posthouse.cluster.directory.LegalHolds;
 import org.posthouse.cluster.directory.ScimTables;
 import org.posthouse.cluster.directory.Tenant;
 import org.posthouse.directory.ImportedHash;
 import org.posthouse.migration.files.RescueExport;
 import org.posthouse.operations.config.ConfigOperations;
-import org.posthouse.replication.RescueFindings;
 import org.posthouse.wire.Csv;
 
 /// Matches the stores' accounts with the directory's users, and writes the directory.
 final class RescuedUsers {
     /// The sections of the configuration file that name no machine or virtual server.
-    private static final Set<String> DIRECTORY =
-            Set.of("tenants", "domains", "ldap", "oidc", "users", "mailboxes", "aliases", "lists", "send-as", "roles");
+    private static final Set<String> DIRECTORY = Set.of(
+            "tenants",
+            "domains",
+            "ldap",
+            "oidc",
+            "users",
+            "mailboxes",
+            "aliases",
+            "lists",
+            "send-as",
+            "roles",
+            "access",
+            "journal");
 
     /// The user's first address, and the version of the image that added the user.
     private static final Pattern STORED_NAME = Pattern.compile("(.+@[^@#]+)(?:#(\\d{1,18}))?");
 
+    private static final Pattern SECRET = Pattern.compile("file: ['\"]?(secrets/[^\\s'\"}]+)");
+
     private final ImageRescue.Rescued rescued;
+    private final Path node;
     private final Path to;
-    private final RescueFindings findings;
+    private final RescueReport findings;
 
     /// The exported folders, by stored name and storage group.
     private final Map<String, SortedMap<String, Path>> accounts = new TreeMap<>();
+
+    /// Where mail may have been written. Users' folders are moved away from there.
+    private final Set<Path> others = new TreeSet<>();
 
     private final Set<String> placed = new HashSet<>();
     private DirectoryImage directory;
 
     private record Stranger(String account, String address, long version) {}
 
-    RescuedUsers(ImageRescue.Rescued rescued, Path to, RescueFindings findings) {
+    RescuedUsers(ImageRescue.Rescued rescued, Path node, Path to, RescueReport findings) {
+        this.node = node;
         this.rescued = rescued;
         this.to = to;
         this.findings = findings;
@@ -59,6 +82,8 @@ final class RescuedUsers {
 
     void exported(String group, String account, Path folder) {
         accounts.computeIfAbsent(account, _ -> new TreeMap<>()).put(group, folder);
+        others.add(folder);
+        others.add(folder.resolveSibling("queue"));
     }
 
     /// @return the number of users
@@ -70,7 +95,8 @@ final class RescuedUsers {
         for (Stranger stranger : strangers()) {
             adopt(stranger);
         }
-        StringBuilder csv = new StringBuilder(Csv.BOM).append(Csv.row("address", "password-hash"));
+        Map<String, String> forwards = takeOwnForwards();
+        StringBuilder csv = new StringBuilder(Csv.BOM).append(Csv.row("address", "password-hash", "forward"));
         for (User user : directory.users().values()) {
             String domain = Addresses.domain(user.address());
             if (!directory.domains().containsKey(domain)) {
@@ -78,15 +104,78 @@ final class RescuedUsers {
                         domain, "the domain's settings are lost; if it was a tenant's, add that to directory.yaml");
                 directory = directory.with(new Event.DomainAdded(new DirectoryImage.Domain(domain)));
             }
-            if (!user.team() && user.ldap().isEmpty()) {
-                csv.append(Csv.row(user.address(), hash(user)));
+            boolean hasPassword = !user.team() && user.ldap().isEmpty();
+            if (hasPassword || forwards.containsKey(user.address())) {
+                csv.append(Csv.row(
+                        user.address(), hasPassword ? hash(user) : "", forwards.getOrDefault(user.address(), "")));
             }
         }
         Files.writeString(to.resolve("users.csv"), csv);
         addLostTenants();
-        configuration("directory.yaml", DIRECTORY::contains);
-        configuration("settings.yaml", section -> !DIRECTORY.contains(section));
+        nameOtherMail();
+        var safeguards = new RescuedSafeguards(rescued.image().directory(directory), node, findings);
+        ClusterImage exported = exported();
+        Files.writeString(
+                to.resolve("directory.yaml"),
+                configuration(exported, "directory.yaml", DIRECTORY::contains) + safeguards.write(to));
+        Files.writeString(
+                to.resolve("settings.yaml"),
+                configuration(exported, "settings.yaml", section -> !DIRECTORY.contains(section)));
+        safeguards.nameTheRest(exported);
         return directory.users().size();
+    }
+
+    /// Takes the forwards out of the directory that `apply` must not set, since they would become an administrator's.
+    ///
+    /// @return those that are in force, as cells for `user import`, by user
+    private Map<String, String> takeOwnForwards() {
+        Map<String, String> cells = new TreeMap<>();
+        List<String> stopped = new ArrayList<>();
+        for (Forward forward : List.copyOf(directory.forwards().values())) {
+            String address = forward.address();
+            Optional<Forward> inForce = ForwardPolicy.inForce(directory, address);
+            List<String> targets = inForce.map(Forward::targets).orElse(List.of());
+            forward.targets().stream()
+                    .filter(target -> !targets.contains(target))
+                    .forEach(target -> stopped.add(address + " to " + target));
+            User user = directory.users().get(address);
+            if (inForce.isPresent()
+                    && user != null
+                    && (forward.setBy().equals(Optional.of(Forward.SetBy.ADMINISTRATOR))
+                            || !user.ldapForward().isEmpty())) {
+                directory = directory.forwards(SortedMaps.with(directory.forwards(), address, inForce.get()));
+                continue;
+            }
+            directory = directory.forwards(SortedMaps.without(directory.forwards(), address));
+            inForce.ifPresent(
+                    own -> cells.put(address, String.join(" ", targets) + (own.keepCopy() ? " " + address : "")));
+        }
+        if (!stopped.isEmpty()) {
+            findings.leftOut("forwards that were not in force", stopped);
+        }
+        return cells;
+    }
+
+    /// Names the accounts that belong to no user of the directory, such as public folders and what holds preserve.
+    private void nameOtherMail() {
+        List<String> folders = others.stream()
+                .filter(Files::exists)
+                .map(folder -> to.relativize(folder).toString())
+                .toList();
+        if (!folders.isEmpty()) {
+            findings.leftOut("mail outside users' folders, such as what legal holds have preserved", folders);
+        }
+        if (!directory.removed().isEmpty()) {
+            findings.leftOut(
+                    "removed users",
+                    directory.removed().values().stream()
+                            .map(each -> each.user().address()
+                                    + (LegalHolds.has(
+                                                    rescued.image(), each.user().storedAs())
+                                            ? " (on legal hold)"
+                                            : ""))
+                            .toList());
+        }
     }
 
     private void place(User user, String account) throws IOException {
@@ -142,7 +231,7 @@ final class RescuedUsers {
 
     private String hash(User user) {
         if (user.locked()) {
-            findings.note(user.address(), "is locked, so the password is left out");
+            findings.note(user.address(), "stays locked, and needs a new password");
             return "";
         }
         try {
@@ -153,22 +242,28 @@ final class RescuedUsers {
         }
     }
 
-    private void configuration(String file, Predicate<String> sections) throws IOException {
+    private ClusterImage exported() {
         // An export leaves out what SCIM manages, also that a user is disabled.
         var tables = new TreeMap<>(rescued.image().registry().tables());
         List.of(ScimTables.USERS, ScimTables.LINKS).forEach(tables::remove);
-        String yaml;
+        return rescued.image()
+                .registry(new Registry(tables))
+                .directory(directory)
+                .named();
+    }
+
+    private String configuration(ClusterImage image, String file, Predicate<String> sections) {
         try {
-            yaml = ConfigOperations.yaml(
-                    rescued.image()
-                            .registry(new Registry(tables))
-                            .directory(directory)
-                            .named(),
-                    sections);
+            String yaml = ConfigOperations.yaml(image, sections);
+            List<String> secrets =
+                    SECRET.matcher(yaml).results().map(found -> found.group(1)).toList();
+            if (!secrets.isEmpty()) {
+                findings.leftOut("the secrets that " + file + " names", secrets);
+            }
+            return yaml;
         } catch (RuntimeException e) {
             findings.lost(file, "lacks settings that cannot be read: " + e);
-            yaml = ConfigOperations.yaml(ClusterImage.EMPTY.directory(directory), sections);
+            return ConfigOperations.yaml(ClusterImage.EMPTY.directory(directory), sections);
         }
-        Files.writeString(to.resolve(file), yaml);
     }
 }

@@ -64,7 +64,10 @@ class NodeRescueTest {
         killed = new KilledNode(shared.resolve("node"), shared.resolve("scratch"));
         assertThat(NodeRescue.run(shared.resolve("node"), shared.resolve("out"), _ -> {})
                         .text())
-                .isEqualTo("Users: 4. Messages: 161. Events, tasks and contacts: 1.\nEverything was rescued.\n");
+                .contains("other/vs1/held:boss=acme.example#3", "other/vs1/queue", "removed users: ann@example.org")
+                .contains("Left out: link to the SCIM provider: boss@acme.example")
+                .contains("Users: 4. Messages: 161. Events, tasks and contacts: 1.\nNothing was lost to damage, but")
+                .doesNotContain("Lost:", "Note:");
         intact = places(shared.resolve("out"));
     }
 
@@ -208,7 +211,9 @@ class NodeRescueTest {
     @Test
     void anUnfinishedWriteIsNoDamage() throws IOException {
         Files.write(node.resolve("store/vs1/index/000099.sst"), new byte[100]);
-        assertThat(rescue("tear log lateLast, cut openSegment lateLast").text()).startsWith("Users: 4. Messages: 160.");
+        assertThat(rescue("tear log lateLast, cut openSegment lateLast").text())
+                .doesNotContain("Lost:", "Note:")
+                .contains("Users: 4. Messages: 160.");
     }
 
     @ParameterizedTest

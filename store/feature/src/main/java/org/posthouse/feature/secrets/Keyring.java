@@ -50,7 +50,8 @@ public final class Keyring {
         OIDC
     }
 
-    Keyring(Path file) throws IOException {
+    /// Reads the keys, and writes nothing.
+    public Keyring(Path file) throws IOException {
         this.file = file;
         keys = parse(guarded(file).exists() ? guarded(file).readString() : "");
     }
