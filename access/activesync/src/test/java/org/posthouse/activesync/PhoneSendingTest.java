@@ -396,4 +396,15 @@ class PhoneSendingTest {
             }
         }
     }
+
+    @Test
+    void anAttachedMessageLosesItsBlindCopies() throws IOException {
+        String message = attach("sent.eml", "Bcc: hidden@example.com\nSubject: Inner\n\nwords")
+                .replace("<Method>1", "<Method>5");
+        phone.folder(3).settle().sync(newDraft("One", "").replace(attach("a.txt", "first file"), message));
+
+        assertThat(fixture.messages(user, "Drafts").getFirst())
+                .contains("message/rfc822", "Subject: Inner")
+                .doesNotContain("hidden@");
+    }
 }

@@ -52,6 +52,10 @@ public final class BlobReader implements AutoCloseable {
         return blobId.startsWith("M") ? account.email(blobId.substring(1).split("_", -1)[0]) : Optional.empty();
     }
 
+    public static boolean isWholeEmail(String blobId) {
+        return blobId.startsWith("M") && !blobId.contains("_");
+    }
+
     /// A blob that the user may read. It stays open until the next call.
     public Optional<MailStore.Body> find(String blobId) throws IOException {
         boolean ofCard = blobId.startsWith(OF_CARD);

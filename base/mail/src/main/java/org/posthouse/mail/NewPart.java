@@ -10,11 +10,15 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /// An entity of a message that is being written (RFC 2045). It chooses its transfer encoding, and streams.
 public final class NewPart {
     /// Is in no base64 and no quoted-printable (RFC 2045 section 6.7).
     private static final String BOUNDARY = "=_";
+
+    private static final Set<String> WITH_HEADER =
+            Set.of("message/rfc822", "message/global", "message/global-headers", "text/rfc822-headers");
 
     private final List<NewField> fields;
     private final Content body;
@@ -42,7 +46,8 @@ public final class NewPart {
         List<Map.Entry<String, String>> all = new ArrayList<>(List.of(Map.entry("charset", "utf-8")));
         all.addAll(parameters);
         NewField field = NewField.content("Content-Type", type, all);
-        Content lines = out -> new LineEnds(out).write(text.getBytes(UTF_8));
+        Content forOthers = forOthers(type, out -> out.write(text.getBytes(UTF_8)));
+        Content lines = out -> forOthers.copyTo(new LineEnds(out));
         if (isSevenBit(text)) {
             return encoded(field, "7bit", lines);
         }
@@ -62,8 +67,27 @@ public final class NewPart {
                 && text.lines().allMatch(line -> line.length() <= LineSurvey.LINE_BYTES_MAX);
     }
 
-    /// Bytes that stay as they are; only a message's line ends are mended.
+    /// Bytes that stay as they are; only a message loses its blind copies, and has its line ends mended.
     public static NewPart bytes(String type, List<Map.Entry<String, String>> parameters, Content content) {
+        return encode(type, parameters, forOthers(type, content));
+    }
+
+    /// A message without its blind copies, whatever type it is given.
+    public static NewPart message(String type, List<Map.Entry<String, String>> parameters, Content message) {
+        return encode(type, parameters, BlindCopyFilter.around(message));
+    }
+
+    /// A message that goes back to its author, and so keeps its blind copies.
+    public static NewPart returned(Content message) {
+        return encode("message/rfc822", List.of(), message);
+    }
+
+    /// A copy in Sent names the blind copies, of which those who get it as an attachment must not learn.
+    private static Content forOthers(String type, Content content) {
+        return WITH_HEADER.contains(type.toLowerCase(Locale.ROOT)) ? BlindCopyFilter.around(content) : content;
+    }
+
+    private static NewPart encode(String type, List<Map.Entry<String, String>> parameters, Content content) {
         NewField field = NewField.content("Content-Type", type, parameters);
         if (isMessage(type)) {
             return encoded(field, "8bit", out -> content.copyTo(new LineEnds(out)));

@@ -100,4 +100,28 @@ class NewPartTest {
                 .decode(message, (int) part.bodyStart(), (int) part.bodyLength(), out);
         return Octets.of(out, 0, length);
     }
+
+    @Test
+    void anAttachedMessageLosesItsBlindCopiesHoweverItIsCut() throws IOException {
+        String kept = "To: a@b,\r\n bcc:c@d;\r\nX-Bcc: y\r\n\r\nBcc: in the text\r\n";
+        String sent = "BCC : x@y,\r\n\tz@y\r\n" + kept.replace("X-Bcc", "Resent-Bcc: r@y\nBcc:\r\nX-Bcc");
+        NewPart.Content whole = to -> to.write(Octets.bytes(sent));
+        NewPart.Content single = to -> {
+            for (byte octet : Octets.bytes(sent)) {
+                to.write(octet);
+            }
+        };
+        assertThat(bodyOf(NewPart.bytes("Message/RFC822", List.of(), whole))).isEqualTo(kept);
+        assertThat(bodyOf(NewPart.bytes("message/global", List.of(), single))).isEqualTo(kept);
+        assertThat(bodyOf(NewPart.text("text/rfc822-headers", List.of(), sent))).isEqualTo(kept);
+        assertThat(bodyOf(NewPart.text("message/rfc822", List.of(), "Bcc: x\nno field"))).isEqualTo("no field");
+        assertThat(bodyOf(NewPart.text("text/plain", List.of(), sent))).contains("x@y");
+        assertThat(bodyOf(NewPart.returned(whole))).contains("x@y", "r@y");
+    }
+
+    private static String bodyOf(NewPart part) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        part.writeMessage(List.of(), out);
+        return Octets.of(out.toByteArray(), 0, out.size()).split("\r\n\r\n", 2)[1];
+    }
 }

@@ -229,11 +229,13 @@ record Drafts(PhoneCall call, Mailbox mailbox, Map<Long, Optional<Flags>> writte
         }
         for (Element file : files.all("Add")) {
             byte[] content = file.required("Content").bytes();
+            boolean isMessage = file.text("Method").equals(Optional.of("5"));
+            String type = isMessage ? "message/rfc822" : file.text("ContentType").orElse("");
             draft.attach(
                     "added " + file.required("ClientId").text(),
                     new Composition.File(
                             file.required("DisplayName").text(),
-                            file.text("ContentType").orElse("").split(";", 2)[0].strip(),
+                            type.split(";", 2)[0].strip(),
                             file.text("ContentId").orElse(""),
                             file.flag("IsInline", false),
                             out -> out.write(content)));

@@ -238,7 +238,10 @@ final class BodyWriter {
         require(partId.isPresent() != blobId.isPresent(), "a part has either a partId or a blobId");
         if (blobId.isPresent()) {
             blobIds.add(blobId.get());
-            return NewPart.bytes(type, parameters, out -> attach(blobId.get(), out));
+            NewPart.Content blob = out -> attach(blobId.get(), out);
+            return BlobReader.isWholeEmail(blobId.get())
+                    ? NewPart.message(type, parameters, blob)
+                    : NewPart.bytes(type, parameters, blob);
         }
         // Clients give a charset and a size here too, though both are the server's.
         parameters.removeIf(each -> each.getKey().equals("charset"));

@@ -35,7 +35,7 @@ record UnsentNotice(MailStore store, String user, ScheduledSend send, Instant no
             if (body != null) {
                 subject = EncodedWords.decode(
                         Objects.toString(ScheduledRun.header(body).first("Subject"), ""));
-                parts.add(NewPart.bytes("message/rfc822", List.of(), out -> {
+                parts.add(NewPart.returned(out -> {
                     try (InputStream in = body.stream(0, body.length())) {
                         in.transferTo(out);
                     }

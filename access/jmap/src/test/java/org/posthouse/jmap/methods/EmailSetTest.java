@@ -301,4 +301,15 @@ class EmailSetTest extends WritingFixture {
             changes.remove(folder);
         }
     }
+
+    @Test
+    void anEmailThatIsAttachedLosesItsBlindCopiesWhateverItsType() throws IOException {
+        String sent = draft("subject: 'Inner', bcc: [{email: 'hidden@example.com'}]");
+        String forward = draft(
+                "attachments: [{blobId: 'M%s', type: 'message/rfc822'}, {blobId: 'M%s', name: 'a.eml'}]", sent, sent);
+
+        assertThat(text(ann, "M" + sent)).contains("hidden@");
+        assertThat(text(ann, "M" + forward + "_1")).contains("Inner").doesNotContain("hidden@");
+        assertThat(text(ann, "M" + forward + "_2")).contains("Inner").doesNotContain("hidden@");
+    }
 }
