@@ -29,6 +29,7 @@ import org.posthouse.delivery.engines.ContentScanners;
 import org.posthouse.delivery.intake.DeliverService;
 import org.posthouse.delivery.intake.DeliveryRunner;
 import org.posthouse.delivery.intake.DeliverySteps;
+import org.posthouse.delivery.journal.SentOnHold;
 import org.posthouse.delivery.rules.ScriptCalls;
 import org.posthouse.delivery.rules.SieveRules;
 import org.posthouse.delivery.rules.VacationCalls;
@@ -208,6 +209,7 @@ final class NodeFeatures {
         scanners = features.add(quarantines.scanners());
         features.addLate(new SpamLearning(node));
         features.add(new SieveRules(node, outgoing, book, stores));
+        features.add(new SentOnHold(node::image, stores::store));
         features.add(new ScriptCalls(node));
         features.add(new VacationCalls(node));
         features.add(new VacationReplies(node, outgoing));

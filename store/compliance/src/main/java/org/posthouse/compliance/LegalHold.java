@@ -17,7 +17,7 @@ public record LegalHold(String reason, String by, long sinceSeconds) {
     public static final RegistryTable<Long> ENDS = new RegistryTable<>(ClusterTables.HOLD_ENDS, Long.class);
 
     /// The preserved mail is being deleted, so the release can no longer be cancelled.
-    public static final long ENDING = 0;
+    public static final long ENDING = LegalHolds.ENDING;
 
     private static final int REASON_CHARS_MAX = 200;
 

@@ -9,10 +9,22 @@ public final class LegalHolds {
     /// When released holds end. It is never restored, so a restore cannot end a hold.
     public static final String ENDS = "legal-hold-ends";
 
+    /// In [#ENDS]: the preserved mail is being deleted.
+    public static final long ENDING = 0;
+
     private LegalHolds() {}
 
     public static boolean has(ClusterImage image, String storedAs) {
         return image.registry().table(TABLE).containsKey(storedAs);
+    }
+
+    /// Whether a hold still takes mail: not once the deletion of what it has preserved has begun.
+    public static boolean preserves(ClusterImage image, String storedAs) {
+        return has(image, storedAs)
+                && image.registry()
+                        .get(ENDS, storedAs)
+                        .filter(end -> end.value().equals(Long.toString(ENDING)))
+                        .isEmpty();
     }
 
     public static String refusal(DirectoryImage.User user) {

@@ -53,6 +53,7 @@ public final class Delivery implements AutoCloseable {
         Route route = scanner.isEmpty()
                         || (scanner.get().trusts(attributes)
                                 && !scanner.get().policies().checksEnvelopes()
+                                && steps.wantingOriginal(attributes).isEmpty()
                                 && !ScanDecisions.anyAt(store, seconds))
                 ? new StoreDelivery(store, steps)
                 : new ScannedDelivery(store, steps, scanner.get());

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.posthouse.delivery.DeliveryFeature;
 import org.posthouse.delivery.DeliveryStep;
 import org.posthouse.delivery.Outgoing;
+import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.StoreRuntime;
 import org.posthouse.wire.budget.RequestGate;
 import org.posthouse.wire.crash.CrashGuard;
@@ -19,6 +20,7 @@ public final class DeliverySteps {
     private final Outgoing outgoing;
     private final DeliveryRunner runner;
     private final Supplier<List<DeliveryFeature>> features;
+    private volatile List<DeliveryFeature> listed;
     private volatile List<DeliveryStep> all;
 
     /// Creates steps outside a node, with a gate of their own.
@@ -51,10 +53,21 @@ public final class DeliverySteps {
         return all().stream().filter(type::isInstance).map(type::cast).findFirst();
     }
 
+    List<DeliveryFeature> wantingOriginal(Attributes message) {
+        return features().stream().filter(each -> each.wantsOriginal(message)).toList();
+    }
+
+    private List<DeliveryFeature> features() {
+        if (listed == null) {
+            listed = features.get();
+        }
+        return listed;
+    }
+
     List<DeliveryStep> all() {
         if (all == null) {
             all = Stream.concat(
-                            features.get().stream().flatMap(feature -> feature.deliverySteps().stream()),
+                            features().stream().flatMap(feature -> feature.deliverySteps().stream()),
                             Stream.of(DeliveryStep.at(DeliveryStep.Stage.MAILBOX, new PlainFiling(outgoing))))
                     .toList();
         }

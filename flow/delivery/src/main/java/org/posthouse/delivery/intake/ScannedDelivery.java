@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.posthouse.cluster.directory.UserLanguages;
 import org.posthouse.delivery.Answer;
+import org.posthouse.delivery.DeliveryFeature;
 import org.posthouse.delivery.DeliveryHead;
 import org.posthouse.delivery.DeliveryPlan;
 import org.posthouse.delivery.Heading;
@@ -145,6 +146,7 @@ final class ScannedDelivery implements Delivery.Route {
             }
         }
         ScanDecisions.Decided decision = new ScanDecisions.Decided(treatments, verdict.edits());
+        showOriginal(head);
         ScanDecisions.keep(store, head, decision);
         return carryOut(head, likeness, editor, decision);
     }
@@ -298,7 +300,14 @@ final class ScannedDelivery implements Delivery.Route {
     }
 
     private Outcome deliver(DeliveryHead head, Action.Likeness likeness, Body message) throws IOException {
+        showOriginal(head);
         return deliver(head, likeness, message, archives(head));
+    }
+
+    private void showOriginal(DeliveryHead head) throws IOException {
+        for (DeliveryFeature feature : steps.wantingOriginal(head.attributes())) {
+            feature.takeOriginal(store, head, message());
+        }
     }
 
     private Outcome deliver(DeliveryHead head, Action.Likeness likeness, Body message, List<Action.Onward> archives)

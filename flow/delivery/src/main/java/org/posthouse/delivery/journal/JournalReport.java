@@ -67,7 +67,7 @@ public record JournalReport(DirectoryImage directory, Queued message, Action.Onw
         if (account.isPresent() && !heading.from().isEmpty() && !heading.from().equalsIgnoreCase(sender)) {
             lines.add("On-Behalf-Of: " + heading.from());
         }
-        Map<String, String> fields = fieldsByAddress();
+        Map<String, String> fields = fieldsByAddress(header);
         for (JournalEnvelope.Reached each :
                 JournalEnvelope.in(archive.attributes()).expand(directory)) {
             String given = each.path().getFirst();
@@ -81,7 +81,8 @@ public record JournalReport(DirectoryImage directory, Queued message, Action.Onw
         return lines.stream().map(line -> printable(line) + "\r\n").collect(Collectors.joining());
     }
 
-    private Map<String, String> fieldsByAddress() {
+    /// Returns `To` or `Cc` for each address in those fields, by its [#comparable] form.
+    static Map<String, String> fieldsByAddress(Headers header) {
         Map<String, String> fields = new HashMap<>();
         for (String name : List.of("To", "Cc")) {
             IntStream.range(0, header.size())
@@ -95,7 +96,7 @@ public record JournalReport(DirectoryImage directory, Queued message, Action.Onw
         return fields;
     }
 
-    private static String comparable(String address) {
+    static String comparable(String address) {
         return Addresses.withAsciiDomain(address.toLowerCase(Locale.ROOT));
     }
 
