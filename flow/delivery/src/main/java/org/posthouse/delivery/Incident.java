@@ -1,5 +1,6 @@
 package org.posthouse.delivery;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -36,6 +37,11 @@ public record Incident(
         return new Incident(id, seconds, source, sender, account, all, heading, bytes, find, outcome);
     }
 
+    /// This incident for other recipients, at another time.
+    public Incident forOnly(List<String> others, long at) {
+        return new Incident(id, at, source, sender, account, others, heading, bytes, find, outcome);
+    }
+
     /// The address in From, or else the sender.
     public String author() {
         return heading.from().isEmpty() ? sender : heading.from();
@@ -54,7 +60,8 @@ public record Incident(
     ///
     /// @param kind one word, such as `virus` or `spam`
     /// @param reason in words; may quote strangers
-    public record Find(String kind, String reason) {
+    /// @param doubtful whether the message is withheld without a clear find, as when it could not be scanned
+    public record Find(String kind, String reason, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean doubtful) {
         /// The kind of what a recall has taken.
         public static final String RECALLED = "recalled";
 
@@ -62,6 +69,11 @@ public record Incident(
 
         public Find {
             reason = Heading.shortened(reason);
+        }
+
+        /// One without doubt.
+        public Find(String kind, String reason) {
+            this(kind, reason, false);
         }
 
         /// Only that may users release themselves.

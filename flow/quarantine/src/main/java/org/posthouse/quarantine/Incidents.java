@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.posthouse.delivery.Incident;
 import org.posthouse.mailstore.MailStore;
@@ -47,6 +48,22 @@ final class Incidents {
                 Optional<Incident> pending = untold.get(key).map(first -> first.alsoFor(incident.recipients()));
                 changes.putAll(UNTOLD.putting(key, pending.orElse(incident)));
             }
+        }
+        return changes;
+    }
+
+    /// The changes by which any number of recipients are told. A record holds only some, so the next are a second later.
+    Map<String, String> telling(Incident incident, List<String> recipients) {
+        Map<String, String> changes = new HashMap<>();
+        long seconds = incident.seconds();
+        for (List<String> some : recipients.stream()
+                .gather(Gatherers.windowFixed(Incident.RECIPIENTS_MAX))
+                .toList()) {
+            Incident part;
+            do {
+                part = incident.forOnly(some, seconds++);
+            } while (untold.get(key(part)).isPresent());
+            changes.putAll(UNTOLD.putting(key(part), part));
         }
         return changes;
     }

@@ -39,7 +39,7 @@ public final class NoticeTexts {
     private static final String PREFIX = "quarantine.";
     private static final String SUBJECT = ".subject";
     private static final String LEGEND = """
-            # In a mail, the first line is the subject. Fields: {count} {messages} {server}; in digest and not-released
+            # In a mail, the first line is the subject. Fields: {count} {messages} {server}; in all but full
             # also {days}; in moderator only {count} {folder}.
             # The sections that end in "message" are one of {messages}. Fields: {id} {time} {from} {recipients}
             # {subject} {kind} {reason} {action}; in a digest {number}. {recipients} includes blind copies.

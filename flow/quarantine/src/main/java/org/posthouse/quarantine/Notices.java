@@ -1,9 +1,14 @@
 package org.posthouse.quarantine;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.posthouse.delivery.Incident;
 import org.slf4j.Logger;
@@ -11,6 +16,8 @@ import org.slf4j.LoggerFactory;
 
 /// Tells administrator, senders and recipients of incidents. Each gets one mail for all that happened since the last
 /// round, so an outbreak causes no flood. Only users who logged in count as senders: any other may be forged.
+///
+/// Mail that is withheld without a clear find is told of whatever the settings say, since it is probably good.
 record Notices(Quarantine quarantine, Site site, Mailer mailer) {
     private static final Logger LOG = LoggerFactory.getLogger(Notices.class);
     private static final int LISTED_MAX = 50;
@@ -25,7 +32,7 @@ record Notices(Quarantine quarantine, Site site, Mailer mailer) {
             readers(incident).forEach(reader -> readers.computeIfAbsent(reader, _ -> new ArrayList<>())
                     .add(incident));
         }
-        quarantine.inParallel(readers.entrySet().stream(), each -> write(each.getKey(), each.getValue()));
+        quarantine.inParallel(readers.entrySet().stream(), each -> writeAll(each.getKey(), each.getValue()));
         quarantine.incidentLog().told(untold);
     }
 
@@ -44,27 +51,54 @@ record Notices(Quarantine quarantine, Site site, Mailer mailer) {
         }
     }
 
-    private List<Reader> readers(Incident incident) {
+    private Set<Reader> readers(Incident incident) {
         QuarantineSettings settings = quarantine.settings();
-        List<Reader> readers = new ArrayList<>();
+        Set<Reader> readers = new LinkedHashSet<>();
         Incident.Outcome outcome = incident.outcome();
+        Incident.Find find = incident.find();
         boolean ours = !incident.account().isEmpty();
         boolean withheld = outcome == Incident.Outcome.QUARANTINED || outcome == Incident.Outcome.DELETED;
-        if (!settings.administrator().isEmpty() && (ours || !incident.find().spam())) {
+        if (!settings.administrator().isEmpty() && (ours || find.doubtful() || !find.spam())) {
             readers.add(new Reader("administrator", settings.administrator()));
         }
-        if (settings.tellSenders() && ours && (withheld || outcome == Incident.Outcome.STRIPPED)) {
-            readers.add(new Reader("sender", incident.account()));
+        if (ours
+                && (find.doubtful()
+                        || (settings.tellSenders() && (withheld || outcome == Incident.Outcome.STRIPPED)))) {
+            readers.add(new Reader("sender", site.reader(incident.account()).orElse(incident.account())));
         }
-        if (settings.tellRecipients()
+        boolean wanted = settings.tellRecipients()
                 && withheld
-                && !incident.find().spam()
-                && !incident.find().kind().equals(Incident.Find.RECALLED)) {
-            incident.recipients().stream()
-                    .filter(user -> site.home(user).isPresent())
-                    .forEach(user -> readers.add(new Reader("recipient", user)));
+                && !find.spam()
+                && !find.kind().equals(Incident.Find.RECALLED);
+        for (String recipient : wanted || find.doubtful() ? incident.recipients() : List.<String>of()) {
+            Optional<String> user = site.reader(recipient);
+            if (user.isPresent()) {
+                readers.add(new Reader("recipient", user.get()));
+            } else if (find.doubtful() && !ours) {
+                readers.add(new Reader("recipient", site.postmasterFor(recipient)));
+            }
         }
         return readers;
+    }
+
+    /// Clear finds beyond the first mail go unlisted, but no doubtful one does.
+    private void writeAll(Reader reader, List<Incident> incidents) {
+        if (reader.role().equals("administrator")) {
+            write(reader, incidents);
+            return;
+        }
+        Set<String> seen = new HashSet<>();
+        List<Incident> sorted = incidents.stream()
+                .sorted(Comparator.comparing(each -> !each.find().doubtful()))
+                .filter(each -> seen.add(each.id() + each.outcome()))
+                .toList();
+        int from = 0;
+        while (from + LISTED_MAX < sorted.size()
+                && sorted.get(from + LISTED_MAX).find().doubtful()) {
+            write(reader, sorted.subList(from, from + LISTED_MAX));
+            from += LISTED_MAX;
+        }
+        write(reader, sorted.subList(from, sorted.size()));
     }
 
     private void write(Reader reader, List<Incident> incidents) {
@@ -85,6 +119,8 @@ record Notices(Quarantine quarantine, Site site, Mailer mailer) {
                                 messages,
                                 "count",
                                 Integer.toString(incidents.size()),
+                                "days",
+                                Long.toString(quarantine.settings().kept().toDays()),
                                 "server",
                                 site.virtualServer())));
     }

@@ -155,8 +155,9 @@ public final class Quarantine implements IncidentSink {
                 return;
             }
             Incident incident = message.incident();
-            Map<String, String> changes =
-                    incidents.adding(incident, settings.get().tellsAnybody());
+            boolean doubtful = incident.find().doubtful();
+            Map<String, String> changes = incidents.adding(incident, !doubtful && settings().tellsAnybody());
+            changes.putAll(incidents.telling(incident, doubtful ? users(added) : List.of()));
             changes.putAll(HELD.putting(
                     key,
                     before.filter(first ->

@@ -16,6 +16,7 @@ import org.posthouse.cluster.MailSettings;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.cluster.directory.Tenants;
 import org.posthouse.cluster.directory.Tenures;
 import org.posthouse.cluster.directory.UserLanguages;
 import org.posthouse.delivery.AddressBook;
@@ -131,6 +132,28 @@ public record Site(
                 ? Addresses.domain(to)
                 : ours.iterator().next();
         return Addresses.withAsciiDomain("postmaster@" + domain);
+    }
+
+    /// Returns the user who reads the mail for a recipient; empty for a list, a folder or an address outside.
+    Optional<String> reader(String recipient) {
+        String address = Redirect.of(recipient)
+                .filter(Redirect::ofUser)
+                .map(Redirect::address)
+                .orElse(recipient);
+        return home(address).map(_ -> image.get().directory().currentAddress(address));
+    }
+
+    /// Returns the postmaster who answers for a recipient: that of its domain if it is ours, else the host's.
+    String postmasterFor(String recipient) {
+        DirectoryImage directory = image.get().directory();
+        String address = Redirect.addressIn(recipient);
+        return postmaster(
+                directory.domains().containsKey(Addresses.domain(address))
+                        ? address
+                        : Tenants.domains(directory, Tenants.HOST).stream()
+                                .findFirst()
+                                .map("postmaster@"::concat)
+                                .orElse(address));
     }
 
     /// Returns where a user's reply to a digest goes.

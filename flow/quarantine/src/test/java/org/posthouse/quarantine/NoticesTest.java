@@ -11,7 +11,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.posthouse.delivery.Incident;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.Attributes;
 
 class NoticesTest extends QuarantineFixture {
     @Test
@@ -101,5 +106,55 @@ class NoticesTest extends QuarantineFixture {
         control.tellModerator("held", BOB, "Public/Leads", 2);
         assertThat(subjects(ANN)).containsExactly("Awaiting approval in Public/Leads: 2");
         assertThat(lastNotice(BOB)).contains("In \"Public/Leads/Awaiting approval\" warten");
+    }
+
+    @Test
+    void mailWithoutAClearFindIsToldOfByDefaultButNeverToAStranger() throws IOException {
+        hold("worm", "virus", ANN, BOB);
+        withhold("contract", "", ANN, "forward:" + BOB);
+        twice(2, () -> chore("notices"));
+        assertThat(subjects(ANN)).containsExactly("Mail for you was withheld");
+        assertThat(lastNotice(ANN))
+                .contains("contract", "could not be scanned", "deleted after 30 days")
+                .doesNotContain("worm");
+        assertThat(lastNotice(BOB)).contains("contract");
+        assertThat(subjects(ADMIN)).isEmpty();
+
+        withhold("offer", ANN, "far@away.example");
+        withhold("to all", "", "list:all@example.org");
+        chore("notices");
+        assertThat(lastNotice(ANN)).contains("offer").doesNotContain("to all");
+        assertThat(lastNotice(ADMIN)).as("the postmaster").contains("to all").doesNotContain("offer");
+        assertThat(store.deliveries().queued(0, 9)).isEmpty();
+    }
+
+    @Test
+    void noLimitLeavesARecipientOrAMessageWithoutAClearFindUntold() throws IOException {
+        Stream<String> many = IntStream.range(0, Incident.RECIPIENTS_MAX).mapToObj(n -> n + "@away.example");
+        withhold("to many", "", Stream.concat(many, Stream.of(BOB)).toArray(String[]::new));
+        IntStream.range(0, 51).forEach(n -> withhold("slow " + n, "", ANN));
+        chore("notices");
+        assertThat(lastNotice(BOB)).contains("to many");
+        assertThat(subjects(ANN)).hasSize(2);
+    }
+
+    private void withhold(String subject, String account, String... recipients) {
+        Incident plain = incident(subject, "unscanned", account, recipients);
+        quarantine.hold(
+                new Incident(
+                        plain.id(),
+                        plain.seconds(),
+                        plain.source(),
+                        plain.sender(),
+                        account,
+                        plain.recipients(),
+                        plain.heading(),
+                        1,
+                        new Incident.Find("unscanned", "clam timed out", true),
+                        plain.outcome()),
+                body(subject, "text"),
+                Stream.of(recipients).map(each -> new Action.Onward(each, each)).toList(),
+                Attributes.NONE,
+                Action.Likeness.NONE);
     }
 }

@@ -58,6 +58,16 @@ final class Judge {
                 timeouts);
     }
 
+    /// Whether a find is to be withheld by the policy's own action, and enough engines agree on it.
+    static boolean condemns(List<Opinion> opinions, Policy policy) {
+        return opinions.stream().anyMatch(opinion -> opinion.report().findings().stream()
+                .anyMatch(finding -> {
+                    ScanAction action = policy.action(finding.kind());
+                    return (action == ScanAction.REFUSE || action == ScanAction.QUARANTINE)
+                            && weigh(finding, opinion, opinions, policy).action() == action;
+                }));
+    }
+
     private static Stream<ScanReport> standIns(Opinion failed, List<Opinion> opinions, Policy policy) {
         return policy.bias() == Bias.ALL || failed.purpose() == Purpose.FILTER
                 ? Stream.empty()

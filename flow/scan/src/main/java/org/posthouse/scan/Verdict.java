@@ -40,6 +40,11 @@ public record Verdict(
                 .toList();
     }
 
+    /// Whether a clear find is reason enough to withhold the message.
+    public boolean condemned(Policy policy) {
+        return Judge.condemns(opinions, policy);
+    }
+
     /// Viruses first.
     public List<Finding> findings() {
         return opinions.stream()

@@ -295,7 +295,7 @@ final class ScannedDelivery implements Delivery.Route {
                 head.everybody(),
                 Heading.of(editor.header()),
                 spool.length(),
-                new Incident.Find(treatment.kind(), treatment.reason()),
+                treatment.find(),
                 treatment.outcome().orElseThrow());
     }
 

@@ -20,7 +20,8 @@ import org.posthouse.scan.MessageChange;
 
 /// The [Decisions] on messages that are not clean, or that a milter changes.
 ///
-/// A memo has a line for each treatment and edit, and a last one with each recipient's line number.
+/// A memo has a line for each treatment and edit, one that names each condemned treatment's line, and a last one with
+/// each recipient's line number.
 public final class ScanDecisions {
     public static final RecordKind<Decided> KIND = RecordKind.ofServer(
             "scan-decisions",
@@ -29,6 +30,7 @@ public final class ScanDecisions {
     private static final Duration KEPT = Duration.ofDays(1);
     private static final int EXPIRED_MAX = 8;
     private static final String EDIT = "edit\t";
+    private static final String CONDEMNED = "condemned\t";
 
     private ScanDecisions() {}
 
@@ -55,9 +57,12 @@ public final class ScanDecisions {
 
     private static Decided decode(String memo) {
         List<String> lines = List.of(memo.split("\n"));
+        List<Integer> condemned = lines.stream()
+                .filter(line -> line.startsWith(CONDEMNED))
+                .flatMap(line -> numbers(line.substring(CONDEMNED.length())).stream())
+                .toList();
         List<Treatment> treatments = numbers(lines.getLast()).stream()
-                .map(lines::get)
-                .map(ScanDecisions::parse)
+                .map(at -> parse(lines.get(at), condemned.contains(at)))
                 .toList();
         List<MessageChange> edits = lines.stream()
                 .filter(line -> line.startsWith(EDIT))
@@ -76,6 +81,7 @@ public final class ScanDecisions {
         List<Treatment> distinct = treatments.stream().distinct().toList();
         return distinct.stream().map(ScanDecisions::line).collect(Collectors.joining())
                 + decided.edits().stream().map(ScanDecisions::line).collect(Collectors.joining())
+                + CONDEMNED + text(distinct.stream().filter(Treatment::condemned).map(distinct::indexOf)) + "\n"
                 + text(treatments.stream().map(distinct::indexOf));
     }
 
@@ -106,10 +112,10 @@ public final class ScanDecisions {
                 + "\n";
     }
 
-    private static Treatment parse(String line) {
+    private static Treatment parse(String line, boolean condemned) {
         String[] fields = line.split("\t", 5);
         return new Treatment(
-                org.posthouse.scan.ScanAction.valueOf(fields[0]), numbers(fields[1]), fields[2], fields[3], fields[4]);
+                org.posthouse.scan.ScanAction.valueOf(fields[0]), numbers(fields[1]), fields[2], fields[3], fields[4], condemned);
     }
 
     private static String text(Stream<Integer> numbers) {

@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.delivery.Incident;
 import org.posthouse.scan.Finding;
+import org.posthouse.scan.Policy;
 import org.posthouse.scan.ScanAction;
 import org.posthouse.scan.Verdict;
 
@@ -16,10 +17,12 @@ import org.posthouse.scan.Verdict;
 /// @param kind of the gravest find
 /// @param label for senders and recipients: short, ASCII, and silent about engines and local lists
 /// @param reason for operators
-public record Treatment(ScanAction action, List<Integer> removed, String kind, String label, String reason) {
+/// @param condemned as in [Verdict#condemned]
+public record Treatment(
+        ScanAction action, List<Integer> removed, String kind, String label, String reason, boolean condemned) {
     static final String UNSCANNED = "unscanned";
 
-    static Treatment of(Verdict verdict) {
+    static Treatment of(Verdict verdict, Policy policy) {
         Optional<Finding> gravest = verdict.findings().stream()
                 .filter(find -> !isSpam(ScanPolicies.word(find.kind())))
                 .findFirst()
@@ -37,7 +40,8 @@ public record Treatment(ScanAction action, List<Integer> removed, String kind, S
                 List.of(),
                 gravest.map(find -> ScanPolicies.word(find.kind())).orElse(UNSCANNED),
                 label,
-                verdict.reason());
+                verdict.reason(),
+                verdict.condemned(policy));
     }
 
     private static String label(Finding find) {
@@ -52,16 +56,16 @@ public record Treatment(ScanAction action, List<Integer> removed, String kind, S
     }
 
     Treatment instead(ScanAction other, String why) {
-        return new Treatment(other, List.of(), kind, label, reason + "; " + why);
+        return new Treatment(other, List.of(), kind, label, reason + "; " + why, condemned);
     }
 
     /// Returns the treatment of a message in which nothing was found.
     Treatment excused(String why) {
-        return new Treatment(ScanAction.ACCEPT, List.of(), kind, "", reason + "; " + why);
+        return new Treatment(ScanAction.ACCEPT, List.of(), kind, "", reason + "; " + why, false);
     }
 
     Treatment with(ScanAction other, List<Integer> parts) {
-        return new Treatment(other, parts, kind, label, reason);
+        return new Treatment(other, parts, kind, label, reason, condemned);
     }
 
     /// Empty where there is no incident.
@@ -74,6 +78,11 @@ public record Treatment(ScanAction action, List<Integer> removed, String kind, S
             case QUARANTINE -> Optional.of(Incident.Outcome.QUARANTINED);
             case REFUSE -> Optional.of(Incident.Outcome.REFUSED);
         };
+    }
+
+    /// What an incident says was found.
+    public Incident.Find find() {
+        return new Incident.Find(kind, reason, action == ScanAction.QUARANTINE && !condemned);
     }
 
     /// For the trace.

@@ -78,12 +78,10 @@ public final class Triage {
     /// A block is one more find. Allowing excuses spam, and only if all was scanned and nothing else was found.
     private static Treatment judged(Verdict verdict, Policy policy, Optional<MessageSender.Match> listed) {
         if (listed.filter(MessageSender.Match::blocks).isPresent()) {
-            return Treatment.of(verdict.with(
-                    "the sender list",
-                    new Finding(Finding.Kind.SENDER, listed.get().pattern()),
-                    policy));
+            var block = new Finding(Finding.Kind.SENDER, listed.get().pattern());
+            return Treatment.of(verdict.with("the sender list", block, policy), policy);
         }
-        Treatment treatment = Treatment.of(verdict.under(policy));
+        Treatment treatment = Treatment.of(verdict.under(policy), policy);
         return listed.isPresent() && Treatment.isSpam(treatment.kind())
                 ? treatment.excused(listed.get().pattern() + " is an allowed sender")
                 : treatment;
