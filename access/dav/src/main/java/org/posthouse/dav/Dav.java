@@ -123,7 +123,7 @@ public final class Dav {
             case TOO_MANY_ATTENDEES -> Dialect.CALDAV.refusal("max-attendees-per-instance", e.getMessage());
             case SEVERAL_ORGANIZERS -> Dialect.CALDAV.refusal("same-organizer-in-all-components", e.getMessage());
             case FOREIGN_ANSWER -> Dialect.CALDAV.refusal("allowed-organizer-scheduling-object-change", e.getMessage());
-            case MAY_NOT_SEND -> DavException.forbidden(e.getMessage());
+            case MAY_NOT_SEND, FILE_REFUSED -> DavException.forbidden(e.getMessage());
             case ROOM_TAKEN -> new DavException(409, e.getMessage());
         };
     }

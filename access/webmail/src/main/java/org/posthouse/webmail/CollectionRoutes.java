@@ -7,6 +7,7 @@ import java.net.URLEncoder;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -19,6 +20,7 @@ import org.posthouse.calendars.files.UploadedFile;
 import org.posthouse.calendars.format.CardAnniversaries;
 import org.posthouse.cluster.Capability;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.frontend.HttpRelay;
 import org.posthouse.frontend.OwnerRelay;
 import org.posthouse.frontend.UserShares;
@@ -43,8 +45,12 @@ public final class CollectionRoutes implements MailRoutes {
 
     private final Supplier<ClusterImage> image;
     private final InstantSource clock;
+    private final BiFunction<User, String, Optional<String>> scan;
 
-    public CollectionRoutes(Supplier<ClusterImage> image, InstantSource clock) {
+    /// @param scan returns why a user may not store an event
+    public CollectionRoutes(
+            Supplier<ClusterImage> image, InstantSource clock, BiFunction<User, String, Optional<String>> scan) {
+        this.scan = scan;
         this.image = image;
         this.clock = clock;
     }
@@ -140,7 +146,10 @@ public final class CollectionRoutes implements MailRoutes {
                             visit.store(),
                             user,
                             visit.header(OwnerRelay.REQUEST_ID).orElseThrow(),
-                            clock);
+                            clock,
+                            text -> into.type() == CollectionId.Type.CALENDAR
+                                    ? scan.apply(user, text)
+                                    : Optional.empty());
         } catch (IOException e) {
             throw new Problem(400, e.getMessage());
         }

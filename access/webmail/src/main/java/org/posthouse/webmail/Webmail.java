@@ -2,6 +2,9 @@ package org.posthouse.webmail;
 
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.dns.MailDns;
 import org.posthouse.feature.LocalNode;
 import org.posthouse.http.HttpService;
@@ -23,12 +26,13 @@ public final class Webmail {
     }
 
     /// Returns the routes that the owner of a user's mail serves beside those of JMAP.
-    public static List<MailRoutes> ownerRoutes(LocalNode node, WebAccess access, MailDns dns) {
+    public static List<MailRoutes> ownerRoutes(
+            LocalNode node, WebAccess access, MailDns dns, BiFunction<User, String, Optional<String>> scan) {
         InstantSource clock = node.clock().stamps();
         return List.of(
                 new LabelRoutes(),
                 new HtmlRoutes(access::signingKey, new ImageFetcher(dns), node::image),
-                new CollectionRoutes(node::image, clock),
+                new CollectionRoutes(node::image, clock, scan),
                 new SubscriptionRoute(new ImageFetcher(dns), clock),
                 new RuleRoutes(access.webmail(), () -> node.image().featureLevel(), clock));
     }

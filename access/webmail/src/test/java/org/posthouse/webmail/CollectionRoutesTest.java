@@ -81,4 +81,10 @@ class CollectionRoutesTest {
         assertThat(post(client, INTO, events(50_001, ""), 400)).contains("more than 50000 entries");
         assertThat(client.dav("GET", calendar, "").body()).doesNotContain("VEVENT");
     }
+
+    @Test
+    void anEventThatTheScanRefusesIsSkippedWithTheReason() {
+        byte[] file = events(1, "ATTACH;ENCODING=BASE64;VALUE=BINARY;FILENAME=setup.exe:QQ==\n");
+        assertThat(post(client, INTO, file, 200)).contains("added:0", "why:a blocked file");
+    }
 }

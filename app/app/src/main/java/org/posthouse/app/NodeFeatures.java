@@ -72,6 +72,7 @@ import org.posthouse.quarantine.Quarantines;
 import org.posthouse.quarantine.learning.JunkMoves;
 import org.posthouse.quarantine.learning.SpamLearning;
 import org.posthouse.resources.BasicResources;
+import org.posthouse.scheduling.EventFiles;
 import org.posthouse.scheduling.IncomingInvitations;
 import org.posthouse.scheduling.RoomClashes;
 import org.posthouse.services.UpgradeService;
@@ -256,10 +257,11 @@ final class NodeFeatures {
                 imap,
                 sending,
                 stores,
+                scanners,
                 browsers,
                 dns,
                 providers.photos(),
-                () -> Webmail.ownerRoutes(node, browsers, dns)));
+                () -> Webmail.ownerRoutes(node, browsers, dns, new EventFiles(web.scheduler())::objection)));
         features.add(new ActiveSyncType(node, owners, clients, web, login -> OldActiveSync.of(node.image(), login)));
         features.add(new DeviceCalls(node, browsers.webmail().credentialNames()::valid));
         features.add(new IncomingInvitations(web.scheduler().filer()));

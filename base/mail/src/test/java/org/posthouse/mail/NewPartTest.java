@@ -114,7 +114,8 @@ class NewPartTest {
         assertThat(bodyOf(NewPart.bytes("Message/RFC822", List.of(), whole))).isEqualTo(kept);
         assertThat(bodyOf(NewPart.bytes("message/global", List.of(), single))).isEqualTo(kept);
         assertThat(bodyOf(NewPart.text("text/rfc822-headers", List.of(), sent))).isEqualTo(kept);
-        assertThat(bodyOf(NewPart.text("message/rfc822", List.of(), "Bcc: x\nno field"))).isEqualTo("no field");
+        assertThat(bodyOf(NewPart.text("message/rfc822", List.of(), "Bcc: x\nno field")))
+                .isEqualTo("no field");
         assertThat(bodyOf(NewPart.text("text/plain", List.of(), sent))).contains("x@y");
         assertThat(bodyOf(NewPart.returned(whole))).contains("x@y", "r@y");
     }

@@ -61,7 +61,10 @@ public record Incident(
     /// @param kind one word, such as `virus` or `spam`
     /// @param reason in words; may quote strangers
     /// @param doubtful whether the message is withheld without a clear find, as when it could not be scanned
-    public record Find(String kind, String reason, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean doubtful) {
+    public record Find(
+            String kind,
+            String reason,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean doubtful) {
         /// The kind of what a recall has taken.
         public static final String RECALLED = "recalled";
 

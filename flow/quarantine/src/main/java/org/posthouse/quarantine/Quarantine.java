@@ -156,7 +156,8 @@ public final class Quarantine implements IncidentSink {
             }
             Incident incident = message.incident();
             boolean doubtful = incident.find().doubtful();
-            Map<String, String> changes = incidents.adding(incident, !doubtful && settings().tellsAnybody());
+            Map<String, String> changes =
+                    incidents.adding(incident, !doubtful && settings().tellsAnybody());
             changes.putAll(incidents.telling(incident, doubtful ? users(added) : List.of()));
             changes.putAll(HELD.putting(
                     key,

@@ -50,13 +50,7 @@ record StoreScanner(Supplier<Optional<ServerScanner>> server) implements VirusSc
     @Override
     public Verdict scan(Body body) throws IOException {
         ServerScanner now = server.get().orElseThrow(() -> new IOException("there is no engine"));
-        return now.scanner()
-                .scan(
-                        body,
-                        ServerScanner.hash(body),
-                        Origin.UNKNOWN,
-                        engines(),
-                        forStore(now.policies().general()));
+        return now.scan(body, Origin.UNKNOWN, engines(), forStore(now.policies().general()));
     }
 
     @Override

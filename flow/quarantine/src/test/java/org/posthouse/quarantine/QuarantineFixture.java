@@ -291,6 +291,7 @@ abstract class QuarantineFixture implements AddressBook, VirusScanner {
                 "",
                 List.of(),
                 List.of(new Opinion("clam", Purpose.VIRUS, virus, report)),
+                List.of(),
                 0);
     }
 

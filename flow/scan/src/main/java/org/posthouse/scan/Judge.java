@@ -17,7 +17,27 @@ final class Judge {
     private Judge() {}
 
     static Verdict verdict(List<Opinion> opinions, int timeouts, Policy policy) {
+        return verdict(opinions, List.of(), timeouts, policy);
+    }
+
+    /// Engines vote and stand in for each other only on what they have both been given.
+    static Verdict verdict(List<Opinion> opinions, List<Opinion> ofFiles, int timeouts, Policy policy) {
         List<Cause> causes = new ArrayList<>();
+        Set<WorstCase> worstCases = EnumSet.noneOf(WorstCase.class);
+        addCauses(opinions, timeouts, policy, causes, worstCases);
+        addCauses(ofFiles, timeouts, policy, causes, worstCases);
+        causes.sort(Comparator.comparing(Cause::action).reversed());
+        return new Verdict(
+                causes.isEmpty() ? ScanAction.ACCEPT : causes.getFirst().action(),
+                reason(causes.stream().distinct().toList(), opinions),
+                List.copyOf(worstCases),
+                List.copyOf(opinions),
+                List.copyOf(ofFiles),
+                timeouts);
+    }
+
+    private static void addCauses(
+            List<Opinion> opinions, int timeouts, Policy policy, List<Cause> causes, Set<WorstCase> worstCases) {
         boolean virusHeld = false;
         for (Opinion opinion : opinions) {
             for (Finding finding : opinion.report().findings()) {
@@ -26,7 +46,6 @@ final class Judge {
                 virusHeld |= finding.kind() == Finding.Kind.VIRUS && cause.action() == ScanAction.QUARANTINE;
             }
         }
-        Set<WorstCase> worstCases = EnumSet.noneOf(WorstCase.class);
         for (Opinion opinion : opinions) {
             for (ScanReport.Gap gap : opinion.report().gaps()) {
                 if (gap.worstCase().failure()
@@ -49,19 +68,12 @@ final class Judge {
                                 + " (" + gap.detail() + ")"));
             }
         }
-        causes.sort(Comparator.comparing(Cause::action).reversed());
-        return new Verdict(
-                causes.isEmpty() ? ScanAction.ACCEPT : causes.getFirst().action(),
-                reason(causes, opinions),
-                List.copyOf(worstCases),
-                List.copyOf(opinions),
-                timeouts);
     }
 
     /// Whether a find is to be withheld by the policy's own action, and enough engines agree on it.
     static boolean condemns(List<Opinion> opinions, Policy policy) {
-        return opinions.stream().anyMatch(opinion -> opinion.report().findings().stream()
-                .anyMatch(finding -> {
+        return opinions.stream()
+                .anyMatch(opinion -> opinion.report().findings().stream().anyMatch(finding -> {
                     ScanAction action = policy.action(finding.kind());
                     return (action == ScanAction.REFUSE || action == ScanAction.QUARANTINE)
                             && weigh(finding, opinion, opinions, policy).action() == action;

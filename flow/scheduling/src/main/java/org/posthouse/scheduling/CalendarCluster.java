@@ -4,8 +4,11 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.posthouse.cluster.WebResource;
+import org.posthouse.delivery.engines.ContentScanners;
+import org.posthouse.delivery.scanning.ServerScanner;
 import org.posthouse.feature.LocalNode;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.index.ByteWriter;
 import org.posthouse.sharing.ClusterStores;
 import org.posthouse.sharing.Patience;
@@ -13,14 +16,16 @@ import org.posthouse.wire.budget.Budget;
 import org.posthouse.wire.budget.Requester;
 
 /// The cluster as a node's scheduling sees it.
-public record CalendarCluster(LocalNode node, ClusterStores stores) implements ServerCalls.Transport {
+public record CalendarCluster(LocalNode node, ClusterStores stores, ContentScanners scanners)
+        implements ServerCalls.Transport {
     private static final String TOPIC = "calendars";
 
     /// Returns a node's scheduler, which also answers other nodes.
-    public static CalendarScheduler scheduler(LocalNode node, ClusterStores stores, InvitationMailer mailer) {
+    public static CalendarScheduler scheduler(
+            LocalNode node, ClusterStores stores, ContentScanners scanners, InvitationMailer mailer) {
         var scheduler = new CalendarScheduler(
                 () -> People.of(node.image()),
-                new CalendarCluster(node, stores),
+                new CalendarCluster(node, stores, scanners),
                 mailer,
                 node.clock().stamps(),
                 node.background(),
@@ -40,6 +45,15 @@ public record CalendarCluster(LocalNode node, ClusterStores stores) implements S
     @Override
     public Optional<MailStore> owned(String server) {
         return stores.owned(server);
+    }
+
+    @Override
+    public Optional<ServerScanner> scanner(String server) {
+        return scanners.of(
+                server,
+                node.store(server)
+                        .orElseThrow(
+                                () -> new StoreException(StoreException.Kind.NOT_OPEN, server + " is not open here")));
     }
 
     @Override

@@ -1,7 +1,10 @@
 package org.posthouse.scheduling;
 
 import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.posthouse.calendars.CollectionChange;
 import org.posthouse.calendars.CollectionId;
 import org.posthouse.calendars.StoredItem;
@@ -10,6 +13,7 @@ import org.posthouse.calendars.format.TimeRange;
 import org.posthouse.calendars.format.VComponent;
 import org.posthouse.calendars.format.VProperty;
 import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.delivery.scanning.EventScan;
 import org.posthouse.scheduling.itip.ForeignAnswerException;
 import org.posthouse.scheduling.itip.Itip;
 import org.posthouse.scheduling.itip.ItipMessage;
@@ -32,10 +36,15 @@ public final class CalendarEdit {
     private final UserCollections collections;
     private final CollectionChange change;
     private final User owner;
+    private final User actor;
     private final String sentBy;
     private final Instant now;
     private final Itip itip;
     private final FormerMeetings former;
+    private final EventFiles files;
+
+    /// The files that this change has had scanned for its guests.
+    private final Set<String> scanned = new HashSet<>();
 
     /// @param actor the owner, or somebody who may write in the owner's calendar
     public CalendarEdit(
@@ -55,6 +64,8 @@ public final class CalendarEdit {
         this.collections = collections;
         this.change = change;
         this.owner = owner;
+        this.actor = actor;
+        files = new EventFiles(scheduler);
         this.sentBy = actor.address().equals(owner.address()) ? "" : actor.address();
         itip = new Addressing(scheduler, people, owner).itip(collections, change, message -> {
             boolean declinesBooking = message.news() == ItipMessage.News.REPLY
@@ -64,6 +75,8 @@ public final class CalendarEdit {
                         SchedulingException.Reason.MAY_NOT_SEND,
                         "you may not send as " + owner.address() + ", so you cannot invite or answer in its name");
             }
+            requireClean(message.recipients(), message.text());
+            scanned.addAll(EventScan.files(message.text()));
             return message.withComment(comment);
         });
         now = itip.now();
@@ -97,19 +110,32 @@ public final class CalendarEdit {
             StoredItem item,
             boolean unseenReplies,
             boolean copied) {
-        return schedule(itip, calendar, name, old, item, unseenReplies, copied);
+        return screened(old, schedule(itip, calendar, name, old, item, unseenReplies, copied));
     }
 
     /// The same for an answer that the organizer is not to be told.
     public StoredItem scheduleSilently(CollectionId calendar, String name, Optional<StoredItem> old, StoredItem item) {
-        return schedule(
-                new Itip(itip.user(), itip.parties(), itip.room(), now, _ -> {}),
-                calendar,
-                name,
-                old,
-                item,
-                false,
-                false);
+        Itip silent = new Itip(itip.user(), itip.parties(), itip.room(), now, _ -> {});
+        return screened(old, schedule(silent, calendar, name, old, item, false, false));
+    }
+
+    /// Any calendar may be shared later, so every new file is scanned. An item with an old one stays editable.
+    private StoredItem screened(Optional<StoredItem> old, StoredItem item) {
+        Set<String> added = new HashSet<>(EventScan.files(item.text()));
+        added.removeAll(scanned);
+        if (!added.isEmpty()
+                && !old.map(before -> EventScan.files(before.text()))
+                        .orElse(Set.of())
+                        .containsAll(added)) {
+            requireClean(List.of(owner.address()), item.text());
+        }
+        return item;
+    }
+
+    private void requireClean(List<String> readers, String text) {
+        files.objection(owner, actor, readers, text).ifPresent(why -> {
+            throw new SchedulingException(SchedulingException.Reason.FILE_REFUSED, why);
+        });
     }
 
     /// Sends an attendee's wish for another time, as in [Itip#propose].

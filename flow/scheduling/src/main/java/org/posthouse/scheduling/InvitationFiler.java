@@ -16,6 +16,7 @@ import org.posthouse.calendars.format.ItemBudget;
 import org.posthouse.calendars.format.VComponent;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.delivery.rules.ContactLists;
+import org.posthouse.delivery.scanning.EventScan;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.scheduling.CalendarPreferences.Filing;
@@ -60,6 +61,7 @@ public final class InvitationFiler {
             boolean notable = direct.message.news() != ItipMessage.News.ATTENDEES;
             return from.isPresent()
                     && to.isPresent()
+                    && passesHere(server, from.get(), to.get(), direct.message)
                     && receiveDirectly(
                             server.open(to.get(), scheduler.clock()),
                             to.get(),
@@ -71,6 +73,17 @@ public final class InvitationFiler {
                                             from.get().address(), from.get().address(), false),
                                     notable));
         });
+    }
+
+    /// The sender's virtual server has scanned the files, but another may have other engines.
+    private boolean passesHere(ServerCalls.Server server, User from, User to, ItipMessage message) {
+        if (!to.virtualServer().equals(server.name())) {
+            throw StoreException.moving();
+        }
+        return from.virtualServer().equals(server.name())
+                || new EventFiles(scheduler)
+                        .objection(to, from, List.of(to.address()), message.text())
+                        .isEmpty();
     }
 
     /// @return false if the recipient's calendar refuses it
@@ -99,6 +112,9 @@ public final class InvitationFiler {
             }
             CalendarItems.requireKnownZones(calendar, Set::of);
             String complete = calendar.text();
+            if (!EventScan.files(text).containsAll(EventScan.files(complete))) {
+                throw new IllegalArgumentException("it has a file that the scan of the mail has not seen");
+            }
             return new Incoming(
                     Meeting.of(calendar, people::identity),
                     complete,

@@ -10,6 +10,7 @@ public final class SchedulingException extends RuntimeException {
         SEVERAL_ORGANIZERS,
         FOREIGN_ANSWER,
         MAY_NOT_SEND,
+        FILE_REFUSED,
         ROOM_TAKEN
     }
 

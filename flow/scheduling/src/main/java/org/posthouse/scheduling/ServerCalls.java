@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.posthouse.calendars.UserCollections;
 import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.delivery.scanning.ServerScanner;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.index.ByteReader;
@@ -69,6 +70,11 @@ public final class ServerCalls {
         default <T, X extends Exception> T admit(Requester who, BooleanSupplier gone, Budget.Task<T, X> request)
                 throws X {
             return request.run();
+        }
+
+        /// What a virtual server that this node owns scans with; empty without engines.
+        default Optional<ServerScanner> scanner(String server) {
+            return Optional.empty();
         }
 
         /// Whether a server's users have calendars.

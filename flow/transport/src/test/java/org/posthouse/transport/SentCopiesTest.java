@@ -17,12 +17,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.posthouse.cluster.change.AddressingCommand;
 import org.posthouse.cluster.change.Command;
+import org.posthouse.cluster.change.UpdateRegistry;
+import org.posthouse.cluster.directory.LegalHolds;
 import org.posthouse.cluster.directory.MailingList;
 import org.posthouse.cluster.directory.SendRight;
 import org.posthouse.delivery.AddressBook;
+import org.posthouse.delivery.DeliveryHead;
 import org.posthouse.delivery.DeliveryIds;
 import org.posthouse.delivery.RecipientPlace;
 import org.posthouse.delivery.SentDuplicates;
+import org.posthouse.delivery.SpoolSpace;
+import org.posthouse.delivery.intake.Delivery;
+import org.posthouse.delivery.journal.SentOnHold;
+import org.posthouse.delivery.scanning.ScanPolicies;
+import org.posthouse.delivery.scanning.ServerScanner;
 import org.posthouse.directory.Delegates;
 import org.posthouse.login.LoginThrottle;
 import org.posthouse.login.Sasl.Credentials;
@@ -30,8 +38,11 @@ import org.posthouse.login.ScramSalt;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.Headers;
 import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.CommandId;
+import org.posthouse.mailstore.HeldMail;
 import org.posthouse.mailstore.NewBody;
+import org.posthouse.mailstore.StoreException;
 import org.posthouse.smtp.SmtpOptions;
 import org.posthouse.smtp.Submitter;
 import org.posthouse.testkit.Wait;
@@ -41,8 +52,18 @@ import org.posthouse.testkit.Wait;
 class SentCopiesTest extends SieveFixture {
     private static final String INFO = "info@example.org";
 
+    private SpoolSpace spools;
+
     @BeforeEach
-    void team() {
+    void team() throws IOException {
+        spools = new SpoolSpace(folder.resolve("spool"), SpoolSpace.Limits.DEFAULT);
+        var holds = new SentOnHold(() -> image, server -> {
+            if (!reachable) {
+                throw new StoreException(StoreException.Kind.OVERLOADED, server + " does not answer");
+            }
+            return vs2;
+        });
+        features = Stream.concat(features.stream(), Stream.of(holds)).toList();
         run(new AddressingCommand.AddTeamMailbox(INFO, Optional.of("vs2"), 0, "", List.of(ANN), SendRight.AS));
     }
 
@@ -74,11 +95,15 @@ class SentCopiesTest extends SieveFixture {
 
     /// A second call with the same subject is a retry of the first.
     private void submit(String from, String subject, String... to) throws IOException {
+        assertThat(offer(from, subject, to)).isEqualTo(250);
+    }
+
+    private int offer(String from, String subject, String... to) throws IOException {
         Submitter submitter = new Submitter(
                 SmtpOptions.of("mail.example.org", "example.org"),
                 new LoginThrottle(LoginThrottle.Limits.DEFAULT, System::nanoTime),
                 new Book(),
-                new Submitter.Intake("vs1", vs1, _ -> 0, steps(), Optional::empty, _ -> Optional.empty()));
+                new Submitter.Intake("vs1", vs1, _ -> 0, steps(), this::scanner, _ -> Optional.empty()));
         var client = new Submitter.Client(ANN, InetAddress.getLoopbackAddress());
         byte[] bytes = text(from, subject).getBytes(UTF_8);
         var accepted = (Submitter.Accepted) submitter.check(
@@ -87,10 +112,71 @@ class SentCopiesTest extends SieveFixture {
                 Stream.of(to).map(each -> new Submitter.Path(each, Map.of())).toList(),
                 Headers.of(bytes),
                 bytes.length);
-        assertThat(submitter
-                        .send(client, accepted, DeliveryIds.of(subject), now, new ByteArrayInputStream(bytes))
-                        .code())
-                .isEqualTo(250);
+        return submitter
+                .send(client, accepted, DeliveryIds.of(subject), now, new ByteArrayInputStream(bytes))
+                .code();
+    }
+
+    /// A node has one even without engines.
+    private Optional<ServerScanner> scanner() {
+        return Optional.of(new ServerScanner(null, List.of(), List.of(), new ScanPolicies(image), null, spools));
+    }
+
+    private void hold(String user) {
+        run(UpdateRegistry.of("", UpdateRegistry.Write.put(LegalHolds.TABLE, user, "{}")));
+    }
+
+    private List<String> preserved(String user) {
+        return texts(user.equals(INFO) ? vs2 : vs1, HeldMail.account(user), "Held/Sent");
+    }
+
+    @Test
+    void whatAUserOnHoldSendsIsPreservedOnceWithItsEnvelope() throws IOException {
+        submit(ANN, "before", EVE);
+        hold(ANN);
+        submit(ANN, "after\r\nTo: " + EVE, EVE, BOB);
+        submit(ANN, "after\r\nTo: " + EVE, EVE, BOB);
+
+        assertThat(preserved(ANN))
+                .singleElement()
+                .asString()
+                .contains("X-Posthouse-Envelope-To: " + BOB + ",\r\n " + EVE + "\r\nBcc: " + BOB + "\r\n", "after");
+        assertThat(inbox(vs1, BOB)).singleElement().asString().doesNotContain("Bcc", "Envelope-To");
+        assertThat(filed(ANN)).isEmpty();
+
+        run(UpdateRegistry.of("", UpdateRegistry.Write.put(LegalHolds.ENDS, ANN, "0")));
+        submit(ANN, "while the hold ends", EVE);
+        assertThat(preserved(ANN)).hasSize(1);
+    }
+
+    @Test
+    void aDelegatesMailIsPreservedForBothAndWaitsForTheOthersServer() throws IOException {
+        hold(ANN);
+        hold(INFO);
+        reachable = false;
+        assertThat(offer(INFO, "answer", EVE)).isEqualTo(451);
+        assertThat(queueEmpty()).isTrue();
+        reachable = true;
+        submit(INFO, "answer", EVE);
+
+        assertThat(preserved(INFO)).singleElement().asString().contains("X-Posthouse-Sent-By: " + ANN);
+        assertThat(preserved(ANN)).isEqualTo(preserved(INFO));
+    }
+
+    @Test
+    void aTrustedMachinesMailIsPreservedForItsSenderButAStrangersIsNot() throws IOException {
+        hold(ANN);
+        byte[] bytes = (text(ANN, "report") + "a line\r\n".repeat(200_000)).getBytes(UTF_8);
+        for (Attributes known : List.of(Attributes.NONE, Attributes.NONE.with(Attributes.RELAY_CLIENT, "127.0.0.1"))) {
+            var head = new DeliveryHead(
+                    "id" + known.isEmpty(), "vs1", ANN, List.of(BOB), new Action.Stamp(1, 0), 0, List.of(), known);
+            try (Delivery delivery = Delivery.begin(vs1, steps(), scanner(), known, 1)) {
+                delivery.write(bytes, 0, bytes.length);
+                var _ = delivery.finish(head, Action.Likeness.NONE);
+            }
+        }
+        assertThat(inbox(vs1, BOB)).hasSize(2);
+        assertThat(preserved(ANN)).singleElement().asString().endsWith(new String(bytes, UTF_8));
     }
 
     private List<String> sent() {

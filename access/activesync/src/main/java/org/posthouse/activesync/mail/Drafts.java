@@ -230,7 +230,8 @@ record Drafts(PhoneCall call, Mailbox mailbox, Map<Long, Optional<Flags>> writte
         for (Element file : files.all("Add")) {
             byte[] content = file.required("Content").bytes();
             boolean isMessage = file.text("Method").equals(Optional.of("5"));
-            String type = isMessage ? "message/rfc822" : file.text("ContentType").orElse("");
+            String type =
+                    isMessage ? "message/rfc822" : file.text("ContentType").orElse("");
             draft.attach(
                     "added " + file.required("ClientId").text(),
                     new Composition.File(

@@ -21,6 +21,7 @@ import org.posthouse.cluster.directory.Photos;
 import org.posthouse.dav.Dav;
 import org.posthouse.dav.DavRoute;
 import org.posthouse.delivery.Quotas;
+import org.posthouse.delivery.engines.ContentScanners;
 import org.posthouse.dns.MailDns;
 import org.posthouse.feature.Feature;
 import org.posthouse.feature.LocalNode;
@@ -108,6 +109,7 @@ public final class WebType implements Feature, ResourceType<ServiceContext> {
             ImapType imap,
             WebSending sending,
             ClusterStores stores,
+            ContentScanners scanners,
             WebAccess browsers,
             MailDns dns,
             Photos photos,
@@ -118,9 +120,10 @@ public final class WebType implements Feature, ResourceType<ServiceContext> {
         this.imap = imap;
         this.sending = sending;
         this.stores = stores;
-        scheduler = CalendarCluster.scheduler(node, stores, new OutgoingInvitations(server -> sending.of(server)
-                .submitter()
-                .get()));
+        scheduler =
+                CalendarCluster.scheduler(node, stores, scanners, new OutgoingInvitations(server -> sending.of(server)
+                        .submitter()
+                        .get()));
         directory = new DirectoryBooks(photos);
         dav = new Dav(quotas::bytesMax, scheduler, directory);
         colleagues = new Colleagues(

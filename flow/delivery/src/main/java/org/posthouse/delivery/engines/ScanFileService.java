@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.posthouse.delivery.Incident;
 import org.posthouse.delivery.Spool;
 import org.posthouse.delivery.scanning.ScanPolicies;
@@ -85,7 +86,7 @@ public record ScanFileService(Function<String, Optional<ServerScanner>> scanners
                             verdict.clean(),
                             ScanPolicies.word(verdict.action()),
                             verdict.reason(),
-                            verdict.opinions().stream()
+                            Stream.concat(verdict.opinions().stream(), verdict.ofFiles().stream())
                                     .map(ScanFileService::result)
                                     .toList())));
             stream.output().flush();

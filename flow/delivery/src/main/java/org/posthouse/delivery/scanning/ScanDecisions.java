@@ -55,7 +55,7 @@ public final class ScanDecisions {
         return new Decisions<>(KIND.in(store), (key, _) -> key.compareTo(oldest) < 0, EXPIRED_MAX, Integer.MAX_VALUE);
     }
 
-    private static Decided decode(String memo) {
+    static Decided decode(String memo) {
         List<String> lines = List.of(memo.split("\n"));
         List<Integer> condemned = lines.stream()
                 .filter(line -> line.startsWith(CONDEMNED))
@@ -76,12 +76,13 @@ public final class ScanDecisions {
         return new Decided(treatments, edits);
     }
 
-    private static String encode(Decided decided) {
+    static String encode(Decided decided) {
         List<Treatment> treatments = decided.treatments();
         List<Treatment> distinct = treatments.stream().distinct().toList();
         return distinct.stream().map(ScanDecisions::line).collect(Collectors.joining())
                 + decided.edits().stream().map(ScanDecisions::line).collect(Collectors.joining())
-                + CONDEMNED + text(distinct.stream().filter(Treatment::condemned).map(distinct::indexOf)) + "\n"
+                + CONDEMNED
+                + text(distinct.stream().filter(Treatment::condemned).map(distinct::indexOf)) + "\n"
                 + text(treatments.stream().map(distinct::indexOf));
     }
 
@@ -115,7 +116,12 @@ public final class ScanDecisions {
     private static Treatment parse(String line, boolean condemned) {
         String[] fields = line.split("\t", 5);
         return new Treatment(
-                org.posthouse.scan.ScanAction.valueOf(fields[0]), numbers(fields[1]), fields[2], fields[3], fields[4], condemned);
+                org.posthouse.scan.ScanAction.valueOf(fields[0]),
+                numbers(fields[1]),
+                fields[2],
+                fields[3],
+                fields[4],
+                condemned);
     }
 
     private static String text(Stream<Integer> numbers) {

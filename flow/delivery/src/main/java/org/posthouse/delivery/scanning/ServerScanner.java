@@ -2,13 +2,18 @@ package org.posthouse.delivery.scanning;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.posthouse.delivery.Arrival;
 import org.posthouse.delivery.IncidentSink;
+import org.posthouse.delivery.Spool;
 import org.posthouse.delivery.SpoolSpace;
+import org.posthouse.mail.BlockOutput;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.scan.Body;
+import org.posthouse.scan.CalendarFiles;
 import org.posthouse.scan.Origin;
 import org.posthouse.scan.Policy;
+import org.posthouse.scan.Purpose;
 import org.posthouse.scan.Scanner;
 import org.posthouse.scan.Verdict;
 import org.posthouse.scan.WatchedEngine;
@@ -24,6 +29,8 @@ public record ServerScanner(
         ScanPolicies policies,
         IncidentSink quarantine,
         SpoolSpace spools) {
+    private static final AtomicLong SPOOLS = new AtomicLong();
+
     /// Scans by the settings; [Verdict#under] applies rules.
     ///
     /// @throws IOException see [Scanner#scan]
@@ -32,7 +39,39 @@ public record ServerScanner(
     }
 
     public Verdict scan(Body message, Origin origin, Policy policy) throws IOException {
-        return scanner.scan(message, hash(message), origin, engines, policy);
+        return scan(message, origin, engines, policy);
+    }
+
+    /// Has some of the engines scan a message, and then the files in its calendars.
+    public Verdict scan(Body message, Origin origin, List<WatchedEngine> some, Policy policy) throws IOException {
+        return withFiles(scanner.scan(message, hash(message), origin, some, policy), message, some, policy);
+    }
+
+    /// Adds the verdict on the files in a message's calendars to that on the message.
+    Verdict withFiles(Verdict verdict, Body message, List<WatchedEngine> some, Policy policy) throws IOException {
+        List<WatchedEngine> fit = forFiles(some);
+        if (fit.isEmpty()) {
+            return verdict;
+        }
+        try (Spool spool = spools.spool("event-files-" + SPOOLS.incrementAndGet())) {
+            int count = CalendarFiles.write(message, policy.timeLimit(), new BlockOutput() {
+                @Override
+                public void write(byte[] bytes, int offset, int length) throws IOException {
+                    spool.write(bytes, offset, length);
+                }
+            });
+            Body files = new Body(spool.length(), spool::read);
+            return count == 0
+                    ? verdict
+                    : verdict.withFiles(scanner.scan(files, files.hash(), Origin.UNKNOWN, fit, policy), count, policy);
+        }
+    }
+
+    /// A spam filter can judge only a whole message.
+    static List<WatchedEngine> forFiles(List<WatchedEngine> some) {
+        return some.stream()
+                .filter(engine -> engine.settings().purpose() != Purpose.SPAM)
+                .toList();
     }
 
     /// Under which a verdict is kept. It leaves out our trace fields, which differ each time a sender tries.

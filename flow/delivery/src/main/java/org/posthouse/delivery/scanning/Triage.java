@@ -18,7 +18,6 @@ import org.posthouse.scan.Body;
 import org.posthouse.scan.Finding;
 import org.posthouse.scan.Origin;
 import org.posthouse.scan.Policy;
-import org.posthouse.scan.Purpose;
 import org.posthouse.scan.ScanAction;
 import org.posthouse.scan.Verdict;
 import org.posthouse.scan.WatchedEngine;
@@ -126,11 +125,8 @@ public final class Triage {
 
     private Verdict ofPart(int index, Body part, Policy policy) throws IOException {
         if (!ofParts.containsKey(index)) {
-            Body message = MessageEditor.asMessage(part);
-            List<WatchedEngine> engines = scanner.engines().stream()
-                    .filter(engine -> engine.settings().purpose() != Purpose.SPAM)
-                    .toList();
-            ofParts.put(index, scanner.scanner().scan(message, message.hash(), Origin.UNKNOWN, engines, policy));
+            List<WatchedEngine> engines = ServerScanner.forFiles(scanner.engines());
+            ofParts.put(index, scanner.scan(MessageEditor.asMessage(part), Origin.UNKNOWN, engines, policy));
         }
         return ofParts.get(index).under(policy);
     }

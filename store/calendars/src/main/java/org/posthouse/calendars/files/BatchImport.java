@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.posthouse.calendars.CollectionChange;
 import org.posthouse.calendars.CollectionId;
@@ -70,12 +71,18 @@ public final class BatchImport {
 
     /// @throws StoreException if the store cannot answer now
     public static Result run(MailStore store, DirectoryImage.User user, ImportBatch batch, InstantSource clock) {
-        return run(store, user, batch, "", clock);
+        return run(store, user, batch, "", clock, _ -> Optional.empty());
     }
 
     /// @param request if not `""`, a repeat with the same one has the outcomes of the first attempt
+    /// @param objection returns why the text of an item may not be stored
     static Result run(
-            MailStore store, DirectoryImage.User user, ImportBatch batch, String request, InstantSource clock) {
+            MailStore store,
+            DirectoryImage.User user,
+            ImportBatch batch,
+            String request,
+            InstantSource clock,
+            Function<String, Optional<String>> objection) {
         UserCollections collections = UserCollections.open(store, user.address(), clock);
         long quotaBytes = user.quotaBytes();
         Instant now = clock.instant();
@@ -85,6 +92,10 @@ public final class BatchImport {
                 .map(text -> ItemBudget.attempt(() -> budget.next(
                                 text.length(), () -> check(batch.collection().type(), text, now)))
                         .orElseGet(() -> new Checked(Optional.empty(), FileComponents.TOO_COMPLEX)))
+                .map(checked -> checked.item
+                        .flatMap(item -> objection.apply(item.text()))
+                        .map(why -> new Checked(Optional.empty(), why))
+                        .orElse(checked))
                 .toList();
         BatchImport trial = new BatchImport(collections, batch, request, quotaBytes);
         AtomicReference<Result> result = new AtomicReference<>(trial.decide(items));

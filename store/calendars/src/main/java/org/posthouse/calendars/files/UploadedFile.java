@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.posthouse.calendars.CollectionId;
@@ -64,8 +65,14 @@ public final class UploadedFile {
     /// Empty, with nothing stored, if the order of day and month has to be given.
     ///
     /// @param request the same in a repeat, which stores nothing twice and has the same report
+    /// @param objection returns why the text of an item is to be skipped
     /// @throws IOException if the file cannot be read, or has too many items
-    public Optional<Report> store(MailStore store, DirectoryImage.User user, String request, InstantSource clock)
+    public Optional<Report> store(
+            MailStore store,
+            DirectoryImage.User user,
+            String request,
+            InstantSource clock,
+            Function<String, Optional<String>> objection)
             throws IOException {
         Survey survey = new Survey();
         try (var _ = Budget.scope()) {
@@ -78,7 +85,7 @@ public final class UploadedFile {
         }
         List<Skipped> skipped = new ArrayList<>();
         ItemImport items = new ItemImport(
-                batch -> BatchImport.run(store, user, batch, request, clock),
+                batch -> BatchImport.run(store, user, batch, request, clock, objection),
                 new ItemImport.Options("", false, true),
                 (where, why) -> skipped.add(skipped(where, why)));
         read(new ItemSink() {

@@ -1,0 +1,81 @@
+package org.posthouse.delivery.scanning;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.posthouse.delivery.DeliveryIds;
+import org.posthouse.delivery.Heading;
+import org.posthouse.delivery.Incident;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.scan.Body;
+import org.posthouse.scan.CalendarFiles;
+import org.posthouse.scan.ScanAction;
+import org.posthouse.scan.Verdict;
+
+/// Scans the files of an event that goes into a calendar without being mail. An event can be neither marked nor
+/// quarantined, so it is refused wherever mail would not arrive with its attachment.
+///
+/// @param account who stores or sends it
+/// @param readers whose rules apply
+public record EventScan(String account, List<String> readers, String title, String calendar) {
+    /// As [CalendarFiles#of].
+    public static Set<String> files(String calendar) {
+        return CalendarFiles.of(calendar);
+    }
+
+    /// Returns why the event is refused, in words for its author, and records that as an incident.
+    ///
+    /// @throws StoreException `OVERLOADED` if it cannot be scanned now
+    public Optional<String> objection(ServerScanner scanner, Instant now) {
+        Body body = Body.of(("Content-Type: text/calendar; charset=utf-8\r\n\r\n" + calendar).getBytes(UTF_8));
+        ScanPolicies policies = scanner.policies();
+        Verdict verdict;
+        try {
+            verdict = scanner.withFiles(Verdict.UNSCANNED, body, scanner.engines(), policies.general());
+        } catch (IOException e) {
+            throw new StoreException(StoreException.Kind.OVERLOADED, deferral("unscanned"), e);
+        }
+        Map<Incident.Source, List<String>> byDirection = readers.stream()
+                .collect(Collectors.groupingBy(
+                        reader -> policies.direction(account, reader), TreeMap::new, Collectors.toList()));
+        Optional<Treatment> gravest = byDirection.entrySet().stream()
+                .flatMap(each -> policies.rules(each.getKey(), each.getValue()).stream())
+                .distinct()
+                .map(policies::under)
+                .map(policy -> Treatment.of(verdict.under(policy), policy))
+                .max(Comparator.comparing(Treatment::action))
+                .filter(treatment -> treatment.action().compareTo(ScanAction.REMOVE) >= 0);
+        if (gravest.isEmpty()) {
+            return Optional.empty();
+        }
+        Treatment treatment = gravest.get();
+        if (treatment.action() == ScanAction.DEFER) {
+            throw new StoreException(StoreException.Kind.OVERLOADED, deferral(treatment.label()));
+        }
+        scanner.quarantine()
+                .record(new Incident(
+                        DeliveryIds.of(account + now.getEpochSecond() + calendar),
+                        now.getEpochSecond(),
+                        byDirection.keySet().iterator().next(),
+                        account,
+                        account,
+                        readers,
+                        new Heading(account, Heading.shortened(title), ""),
+                        body.length(),
+                        new Incident.Find(treatment.kind(), "in an event: " + treatment.reason()),
+                        Incident.Outcome.REFUSED));
+        return Optional.of("a file in this event is refused by the content filter: " + treatment.label());
+    }
+
+    private static String deferral(String label) {
+        return "content filter: " + label + ", try again later";
+    }
+}
