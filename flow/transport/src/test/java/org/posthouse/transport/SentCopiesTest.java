@@ -122,12 +122,16 @@ class SentCopiesTest extends SieveFixture {
         return Optional.of(new ServerScanner(null, List.of(), List.of(), new ScanPolicies(image), null, spools));
     }
 
+    private String stored(String user) {
+        return image.directory().users().get(user).storedAs();
+    }
+
     private void hold(String user) {
-        run(UpdateRegistry.of("", UpdateRegistry.Write.put(LegalHolds.TABLE, user, "{}")));
+        run(UpdateRegistry.of("", UpdateRegistry.Write.put(LegalHolds.TABLE, stored(user), "{}")));
     }
 
     private List<String> preserved(String user) {
-        return texts(user.equals(INFO) ? vs2 : vs1, HeldMail.account(user), "Held/Sent");
+        return texts(user.equals(INFO) ? vs2 : vs1, HeldMail.account(stored(user)), "Held/Sent");
     }
 
     @Test
@@ -144,7 +148,7 @@ class SentCopiesTest extends SieveFixture {
         assertThat(inbox(vs1, BOB)).singleElement().asString().doesNotContain("Bcc", "Envelope-To");
         assertThat(filed(ANN)).isEmpty();
 
-        run(UpdateRegistry.of("", UpdateRegistry.Write.put(LegalHolds.ENDS, ANN, "0")));
+        run(UpdateRegistry.of("", UpdateRegistry.Write.put(LegalHolds.ENDS, stored(ANN), "0")));
         submit(ANN, "while the hold ends", EVE);
         assertThat(preserved(ANN)).hasSize(1);
     }
