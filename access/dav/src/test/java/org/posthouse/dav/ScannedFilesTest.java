@@ -36,6 +36,7 @@ import org.posthouse.scan.KeptVerdicts;
 import org.posthouse.scan.Scanner;
 import org.posthouse.scan.WatchedEngine;
 import org.posthouse.scheduling.IncomingInvitations;
+import org.posthouse.testkit.DavTexts;
 
 /// The files in events, under a filter that blocks programs.
 class ScannedFilesTest extends OfficeFixture implements IncidentSink {

@@ -52,8 +52,7 @@ final class Incidents {
         return changes;
     }
 
-    /// The changes by which any number of recipients are told. A record holds only some, so the next are a second
-    // later.
+    /// The changes by which any number of recipients are told. A record holds only some; the next is a second later.
     Map<String, String> telling(Incident incident, List<String> recipients) {
         Map<String, String> changes = new HashMap<>();
         long seconds = incident.seconds();

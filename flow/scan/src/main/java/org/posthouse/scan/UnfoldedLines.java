@@ -40,8 +40,7 @@ final class UnfoldedLines {
         return inLine ? block[at++] : END;
     }
 
-    /// Reads up to one of some characters outside quotation marks, and returns the beginning of that, without the
-    // marks.
+    /// Reads up to one of some characters outside quotation marks, and returns the beginning of that, unquoted.
     String until(String stops, int charsMax) throws IOException {
         StringBuilder text = new StringBuilder();
         boolean quoted = false;

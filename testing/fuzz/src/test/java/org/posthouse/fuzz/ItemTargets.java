@@ -21,6 +21,7 @@ import org.posthouse.calendars.format.VComponent;
 import org.posthouse.jmap.jscontact.CardEdit;
 import org.posthouse.jmap.jscontact.JsContact;
 import org.posthouse.migration.files.ImportedFiles;
+import org.posthouse.scan.CalendarFiles;
 import org.posthouse.wire.budget.Budget;
 
 /// Feeds the readers of events and contacts, as an import and as a client would.
@@ -31,6 +32,7 @@ final class ItemTargets {
     private ItemTargets() {}
 
     static void calendar(byte[] input) throws IOException {
+        var _ = CalendarFiles.of(new String(input, UTF_8));
         CalendarFile.read(new ByteArrayInputStream(input), "", Optional.empty(), new ImportedFiles());
         expand(new String(input, UTF_8));
         Budget.part(2_000_000, () -> FeedFile.read(input, "", RANGE.start()));

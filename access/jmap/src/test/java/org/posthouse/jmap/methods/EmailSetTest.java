@@ -309,7 +309,11 @@ class EmailSetTest extends WritingFixture {
                 "attachments: [{blobId: 'M%s', type: 'message/rfc822'}, {blobId: 'M%s', name: 'a.eml'}]", sent, sent);
 
         assertThat(text(ann, "M" + sent)).contains("hidden@");
-        assertThat(text(ann, "M" + forward + "_1")).contains("Inner").doesNotContain("hidden@");
-        assertThat(text(ann, "M" + forward + "_2")).contains("Inner").doesNotContain("hidden@");
+        List<String> attached =
+                email(forward, "'attachments'").get("attachments").findValuesAsText("blobId");
+        assertThat(attached).hasSize(2);
+        for (String blobId : attached) {
+            assertThat(text(ann, blobId)).contains("Inner").doesNotContain("hidden@");
+        }
     }
 }
