@@ -10,15 +10,14 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 
 /// An entity of a message that is being written (RFC 2045). It chooses its transfer encoding, and streams.
 public final class NewPart {
     /// Is in no base64 and no quoted-printable (RFC 2045 section 6.7).
     private static final String BOUNDARY = "=_";
 
-    private static final Set<String> WITH_HEADER =
-            Set.of("message/rfc822", "message/global", "message/global-headers", "text/rfc822-headers");
+    private static final List<String> WITH_HEADER =
+            List.of("message/rfc822", "message/global", "message/global-headers", "text/rfc822-headers");
 
     private final List<NewField> fields;
     private final Content body;

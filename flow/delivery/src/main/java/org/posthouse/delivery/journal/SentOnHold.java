@@ -2,6 +2,7 @@ package org.posthouse.delivery.journal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
@@ -19,7 +20,6 @@ import org.posthouse.delivery.DeliveryHead;
 import org.posthouse.delivery.DeliveryPlan;
 import org.posthouse.delivery.DeliveryStep;
 import org.posthouse.delivery.SentCopies;
-import org.posthouse.delivery.scanning.MessageEditor;
 import org.posthouse.delivery.senders.MessageSender;
 import org.posthouse.directory.Directory;
 import org.posthouse.directory.Redirect;
@@ -43,6 +43,7 @@ public record SentOnHold(Supplier<ClusterImage> image, Function<String, MailStor
         implements DeliveryFeature {
     private static final String FOLDER = HeldMail.FOLDER + "/Sent";
     private static final String ENVELOPE_TO = "X-Posthouse-Envelope-To";
+    private static final int HEADER_BYTES_MAX = 256 << 10;
 
     @Override
     public List<DeliveryStep> deliverySteps() {
@@ -77,13 +78,19 @@ public record SentOnHold(Supplier<ClusterImage> image, Function<String, MailStor
             }
             try (MailStore.Upload upload = new StagingUpload(
                     store.source().runtime().random(), piece -> stage(home, account, FOLDER, List.of(piece)))) {
-                upload.write(envelope(now.directory(), head, new MessageEditor(message).header()));
+                upload.write(envelope(now.directory(), head, header(message)));
                 message.copyTo(upload::write);
                 long seconds = head.stamp().seconds();
                 DeliveryPlan plan = DeliveryPlan.into(head.deliveryId() + ".held", account, List.of(FOLDER), seconds);
                 commit(home, plan.entry(upload.finish()).local());
             }
         }
+    }
+
+    private static Headers header(Body message) throws IOException {
+        ByteArrayOutputStream top = new ByteArrayOutputStream();
+        message.slice(0, Math.min(message.length(), HEADER_BYTES_MAX)).copyTo(top::write);
+        return Headers.of(top.toByteArray());
     }
 
     /// The user who logged in and the one they wrote for; for a trusted machine, whomever it names as the sender.
