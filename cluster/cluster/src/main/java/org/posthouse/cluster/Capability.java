@@ -128,7 +128,9 @@ public enum Capability {
     PROVIDER_IMPORT(29),
 
     /// A forward says whether its user or an administrator has set it.
-    FORWARD_ORIGINS(30);
+    FORWARD_ORIGINS(30),
+    /// An owner takes the settings of an export.
+    SETTINGS_IMPORT(30);
 
     private final int level;
 
