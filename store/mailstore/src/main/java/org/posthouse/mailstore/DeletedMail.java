@@ -13,6 +13,7 @@ import org.posthouse.mail.FieldText;
 import org.posthouse.mail.Headers;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mail.UnicodeForms;
+import org.posthouse.mail.WholeAddress;
 import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.ByteWriter;
 import org.posthouse.mailstore.index.DeletedRow;
@@ -32,7 +33,7 @@ public record DeletedMail(UserMail mail) {
     ///
     /// @param folder in any case, with those below it
     /// @param sinceSeconds when they were deleted at the earliest
-    /// @param words each in the sender or subject, in any case
+    /// @param words each in the sender or subject, in any case; a [WholeAddress] only whole
     public record Filter(String folder, long sinceSeconds, String words, Set<String> ids) {
         public static final Filter ALL = new Filter("", 0, "", Set.of());
 
@@ -42,7 +43,8 @@ public record DeletedMail(UserMail mail) {
                             || folded(message.folder() + "/")
                                     .startsWith(folded(folder.endsWith("/") ? folder : folder + "/")))
                     && Stream.of(folded(words).split(" "))
-                            .allMatch(folded(message.from() + " " + message.subject())::contains);
+                            .map(WholeAddress::search)
+                            .allMatch(word -> word.test(folded(message.from() + " " + message.subject())));
         }
 
         private static String folded(String text) {

@@ -93,6 +93,15 @@ final class DeletedMailTest {
     }
 
     @Test
+    void aWholeAddressMeansThatSender() {
+        var filter = new DeletedMail.Filter("", 0, "ann@far.example", Set.of());
+        assertThat(filter.matches(new DeletedMail.Message("1", "INBOX", 0, 0, 0, "Ann <ann@far.example>", "")))
+                .isTrue();
+        assertThat(filter.matches(new DeletedMail.Message("2", "INBOX", 0, 0, 0, "joann@far.example", "")))
+                .isFalse();
+    }
+
+    @Test
     void mailComesBackOnceWithFolderFlagsAndDateAndLeavesNothingBehind() throws IOException {
         at.create("Old/Plans");
         expunged("Old/Plans", "a");
