@@ -21,6 +21,9 @@
     @template.part.card(title = "Use", body = @`
       <dl>
         <dt>Users</dt><dd>${TenantPages.of(Text.number(tenant.users()), limits.users(), Text.number(limits.users()))}</dd>
+        @if(tenant.removedUsers() > 0)
+          <dt>Removed users</dt><dd>${Text.number(tenant.removedUsers())}, whose mail counts until it is deleted</dd>
+        @endif
         <dt>Sum of quotas</dt><dd>${TenantPages.of(Text.bytes(tenant.quotaBytes()), limits.quotaBytes(), Text.bytes(limits.quotaBytes()))}</dd>
         <dt>Used</dt><dd>${tenant.usedBytes().map(Text::bytes).orElse("unknown")}</dd>
         <dt>Domains</dt>

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.security.GeneralSecurityException;
@@ -23,6 +24,7 @@ import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.RefusedException;
 import org.posthouse.testkit.RsaKey;
 import org.posthouse.testkit.Wait;
+import org.posthouse.wire.JsonMappers;
 
 class TenantsTest extends TenantFixture {
     private int tenants;
@@ -92,6 +94,41 @@ class TenantsTest extends TenantFixture {
         assertThat(run("room add " + user("hall", name)).refusal()).contains("may have 2 users");
         assertThat(run("domain add more.example --tenant " + name).refusal()).contains("limit of domains");
         assertThat(type("tenant list")).containsPattern(name + " +active +1 of 1 +2 of 2 +3,072.0 MB of 3 GB");
+    }
+
+    @Test
+    void keptMailCountsTowardsTheQuotaAndTheBill() throws IOException {
+        String name = tenant("--users 1 --quota 10MB --user-quota 6MB");
+        String one = user("one", name);
+        addUsers(one);
+        receive(one, "kept");
+        long bytes = use(name).path("usedBytes").asLong();
+        assertThat(bytes).isPositive();
+        try (Web api = web().token("--scope tenant --tenant " + name)) {
+            type("user remove " + one + " --keep");
+            assertThat(api.post("/api/user/add", add(one) + "}").body()).contains("4 MB are left");
+            assertThat(api.post("/api/user/add", add(one) + ",'quota':'4MB'}").status())
+                    .isEqualTo(200);
+            assertThat(api.send("GET", "/api/tenant/list", "").body())
+                    .contains("\"removedUsers\":1", "\"usedBytes\":" + bytes, "\"quotaBytes\":" + (10 << 20));
+        }
+        String stored =
+                node.image().directory().removed(one).orElseThrow().user().storedAs();
+        type("user remove " + one + " --delete-now", "user restore " + stored);
+        assertThat(use(name).path("usedBytes").asLong()).isEqualTo(bytes);
+        type(
+                "user remove " + one + " --delete-now",
+                "user add " + user("two", name) + " --quota 10MB --password " + PASSWORD);
+        assertThat(use(name).path("usedBytes").asLong()).isZero();
+    }
+
+    private JsonNode use(String tenant) throws IOException {
+        return JsonMappers.DATA
+                .readTree(type("tenant list --json"))
+                .valueStream()
+                .filter(each -> each.path("name").asText().equals(tenant))
+                .findAny()
+                .orElseThrow();
     }
 
     @Test

@@ -117,7 +117,7 @@ record PeopleQuery(String words, Filter filter, String domain, String server, Or
             case ALL -> true;
             case NEARLY_FULL -> figures.percentOf(user).orElse(0.0) >= NEARLY_FULL_PERCENT;
             case NO_QUOTA -> user.quotaBytes() == 0;
-            case UNUSED -> !user.team() && figures.loginTime().orElse(now).isBefore(now.minus(UNUSED_AFTER));
+            case UNUSED -> !user.team() && figures.unusedAfter(now.minus(UNUSED_AFTER));
             case DISABLED -> user.team() ? !user.takesMail() : !user.enabledButForLock();
             case LOCKED -> user.locked();
             case FORWARDING -> image.directory().forwards().containsKey(user.address());

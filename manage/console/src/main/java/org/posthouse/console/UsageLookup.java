@@ -43,8 +43,13 @@ final class UsageLookup {
     }
 
     /// Part of a row of `user list --json`.
-    record Row(String address, Optional<Long> usedBytes, Optional<Long> messages, Optional<String> lastLogin) {
-        static final Row UNKNOWN = new Row("", Optional.empty(), Optional.empty(), Optional.empty());
+    record Row(
+            String address,
+            Optional<Long> usedBytes,
+            Optional<Long> messages,
+            Optional<String> lastLogin,
+            Optional<String> unusedSince) {
+        static final Row UNKNOWN = new Row("", Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
         String used() {
             return usedBytes.map(Text::bytes).orElse("unknown");
@@ -58,6 +63,15 @@ final class UsageLookup {
         /// The start of 1970 if none is recorded, and empty if the owner did not answer.
         Optional<Instant> loginTime() {
             return lastLogin.map(Instant::parse).or(() -> usedBytes.map(_ -> Instant.EPOCH));
+        }
+
+        /// Whether the account is known to be older than a time, and to have had no login since.
+        boolean unusedAfter(Instant time) {
+            return lastLogin
+                    .or(() -> unusedSince)
+                    .map(Instant::parse)
+                    .filter(time::isAfter)
+                    .isPresent();
         }
 
         String login(PageFrame frame) {

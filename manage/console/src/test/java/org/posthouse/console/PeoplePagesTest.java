@@ -5,6 +5,7 @@ import static org.posthouse.console.FakeOperations.HOSTILE;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +91,7 @@ class PeoplePagesTest {
         assertThat(listed("sort=login")).containsExactly(BOB, ANN, CAT, DAN);
         assertThat(listed("show=nearly-full")).containsExactly(CAT);
         assertThat(listed("show=no-quota")).containsExactly(ANN);
-        assertThat(listed("show=unused")).containsExactly(ANN, CAT);
+        assertThat(listed("show=unused")).containsExactly(ANN);
         assertThat(listed("show=disabled")).containsExactly(DAN);
         assertThat(listed("domain=example.org&q=an")).containsExactly(ANN, BOB);
         assertThat(listed(
@@ -100,6 +101,37 @@ class PeoplePagesTest {
         assertThat(console.page("/people?sort=full"))
                 .contains("unknown for 1 user", "/people?sort=full&amp;reverse=true")
                 .doesNotContain("<img src=x");
+    }
+
+    @Test
+    void onlyAccountsThatAreOldEnoughCountAsUnused() throws Exception {
+        Instant now = Instant.now();
+        console.operations.answers.put(
+                "user list",
+                _ -> List.of(
+                        Map.of(
+                                "address",
+                                ANN,
+                                "usedBytes",
+                                0,
+                                "unusedSince",
+                                now.minus(Duration.ofDays(91)).toString()),
+                        Map.of(
+                                "address",
+                                BOB,
+                                "usedBytes",
+                                0,
+                                "unusedSince",
+                                now.minus(Duration.ofDays(89)).toString()),
+                        Map.of("address", CAT, "usedBytes", 0)));
+        assertThat(listed("show=unused")).containsExactly(ANN);
+    }
+
+    @Test
+    void aWholeAddressFindsOnlyThatUser() throws Exception {
+        cluster.addUsers(Stream.of("jo" + ANN));
+        assertThat(listed("q=" + ANN)).containsExactly(ANN);
+        assertThat(listed("q=ann@")).containsExactly(ANN, "jo" + ANN);
     }
 
     @Test

@@ -17,6 +17,7 @@ import org.posthouse.mailstore.records.Records;
 /// knows what a failed one had not saved yet.
 final class LastLogins {
     /// Holds Unix seconds by [User#storedAs]. All users share one table, so that a log entry can hold many users.
+    /// For a user without a login, it is the negative of the time at which that was first noted.
     static final RecordKind<Long> SAVED =
             RecordKind.byUser("last-logins", RecordCodec.NUMBER, RecordLifetime.PERMANENT);
 
@@ -50,6 +51,22 @@ final class LastLogins {
     long of(MailStore store, User user) {
         long recent = unsaved.getOrDefault(user.storedAs(), 0L);
         return Math.max(recent, SAVED.in(store).get(user.storedAs()).orElse(0L));
+    }
+
+    /// Returns since when a user without any login has existed at least, in Unix seconds; else 0.
+    long unusedSince(MailStore store, User user) {
+        return unsaved.containsKey(user.storedAs())
+                ? 0
+                : Math.max(0, -SAVED.in(store).get(user.storedAs()).orElse(0L));
+    }
+
+    /// Notes the time for users of whom nothing is known, since nothing else says how old an account is.
+    void noteUnused(MailStore store, Stream<User> users, long seconds) {
+        users.map(User::storedAs)
+                .filter(user -> SAVED.in(store).get(user).isEmpty())
+                .gather(Gatherers.windowFixed(Records.PAGE))
+                .forEach(page ->
+                        SAVED.in(store).putAll(page.stream().collect(Collectors.toMap(user -> user, _ -> -seconds))));
     }
 
     /// @param users the users whose mail is in the store

@@ -1,5 +1,6 @@
 package org.posthouse.directory;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.type.TypeReference;
 import java.io.IOException;
 import java.time.Duration;
@@ -34,6 +35,7 @@ import org.slf4j.LoggerFactory;
 /// Records when users log in, and reports that with the space that they use. It also serves [Memberships].
 public final class UsageService implements Feature {
     private static final String SERVER = "server";
+    private static final String REMOVED = "removed:";
     private static final int REQUEST_BYTES_MAX = 1 << 20;
     private static final Codec<List<String>> NAMES = Codec.json(new TypeReference<>() {});
 
@@ -64,11 +66,26 @@ public final class UsageService implements Feature {
     private final Map<String, Long> prunedNanos = new HashMap<>(); // by virtual server
 
     /// @param server as operators name it
-    /// @param users empty for all
+    /// @param users addresses, or [#nameOfRemoved]; empty for all who are not removed
     public record Query(String server, List<String> users) {}
 
     /// @param lastLogin in Unix seconds; 0 if none is known
-    public record Figures(long bytes, long messages, long lastLogin) {}
+    /// @param unusedSince without a login: a time at which the account existed already; else, or if none is known,
+    // 0
+    public record Figures(
+            long bytes,
+            long messages,
+            long lastLogin,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) long unusedSince) {
+        public Figures(long bytes, long messages, long lastLogin) {
+            this(bytes, messages, lastLogin, 0);
+        }
+    }
+
+    /// Names a removed user, whose address may be somebody else's by now.
+    public static String nameOfRemoved(User user) {
+        return REMOVED + user.storedAs();
+    }
 
     /// @param error `""` for none
     private record Response(Map<String, Figures> users, String error) {}
@@ -148,12 +165,15 @@ public final class UsageService implements Feature {
     }
 
     private void save(String server, MailStore store, DirectoryImage directory) {
-        logins.save(store, directory.users().values().stream().filter(user -> user.virtualServer()
-                .equals(server)));
+        List<User> users = directory.users().values().stream()
+                .filter(user -> user.virtualServer().equals(server))
+                .toList();
+        logins.save(store, users.stream());
         long now = node.background().nanos();
         Long pruned = prunedNanos.get(server);
         if (pruned == null || now - pruned >= PRUNE_EVERY.toNanos()) {
             RecordKinds.forgetUsers(store, directory);
+            logins.noteUnused(store, users.stream(), node.clock().instant().getEpochSecond());
             prunedNanos.put(server, now);
         }
     }
@@ -166,8 +186,24 @@ public final class UsageService implements Feature {
         Map<String, Figures> figures = new HashMap<>();
         users.filter(user -> user.virtualServer().equals(owned.server())).forEach(user -> {
             Usage usage = owned.store().users().usage(user.address());
-            figures.put(user.address(), new Figures(usage.bytes(), usage.messages(), logins.of(owned.store(), user)));
+            figures.put(
+                    user.address(),
+                    new Figures(
+                            usage.bytes(),
+                            usage.messages(),
+                            logins.of(owned.store(), user),
+                            logins.unusedSince(owned.store(), user)));
         });
+        query.users().stream()
+                .filter(name -> name.startsWith(REMOVED))
+                .map(name -> owned.image().directory().removed().get(name.substring(REMOVED.length())))
+                .filter(removed ->
+                        removed != null && removed.user().virtualServer().equals(owned.server()))
+                .forEach(removed -> {
+                    Usage usage =
+                            owned.store().users().usageUnder(removed.user().storedAs());
+                    figures.put(nameOfRemoved(removed.user()), new Figures(usage.bytes(), usage.messages(), 0));
+                });
         return figures;
     }
 }

@@ -46,6 +46,24 @@ class LastLoginsTest {
     }
 
     @Test
+    void anAccountWithoutALoginIsAsOldAsItsFirstNote() {
+        User ann = new User("ann@example.org", "", "vs1", true, 0);
+        LastLogins logins = new LastLogins();
+        assertThat(logins.unusedSince(store, ann)).isZero();
+        logins.noteUnused(store, Stream.of(ann), 100);
+        logins.noteUnused(store, Stream.of(ann), 200);
+        assertThat(new LastLogins().unusedSince(store, ann)).isEqualTo(100);
+        assertThat(logins.of(store, ann)).isZero();
+
+        logins.record(ann, 300);
+        assertThat(logins.unusedSince(store, ann)).isZero();
+        logins.save(store, Stream.of(ann));
+        logins.noteUnused(store, Stream.of(ann), 400);
+        assertThat(logins.unusedSince(store, ann)).isZero();
+        assertThat(logins.of(store, ann)).isEqualTo(300);
+    }
+
+    @Test
     void theNextOwnerSavesAnotherNodesLoginsInFewEntries() {
         MailStore counted = new ForwardingStore(store) {
             @Override

@@ -26,7 +26,11 @@ public class UserData {
 
     /// What a user has stored. The bytes are those that count towards the quota, so they include [#RECORD_BYTES].
     public Usage usage(String user) {
-        String stored = source.stored(user);
+        return usageUnder(source.stored(user));
+    }
+
+    /// The same by the name in the store, which a removed user keeps.
+    public Usage usageUnder(String stored) {
         return source.read(index -> {
             byte[] value = index.get(Keys.user(stored));
             Rows.UserRow row = value == null ? Rows.UserRow.NONE : Rows.UserRow.decode(value);

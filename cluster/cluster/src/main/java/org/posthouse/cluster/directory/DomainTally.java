@@ -2,6 +2,7 @@ package org.posthouse.cluster.directory;
 
 import java.math.BigInteger;
 import java.util.Optional;
+import org.posthouse.cluster.directory.DirectoryImage.Removed;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.maps.Derivation;
 import org.posthouse.cluster.maps.ImageMap;
@@ -27,6 +28,29 @@ record DomainTally(int users, BigInteger quotaBytes, int withoutQuota, int enabl
             return now.users == 0 ? all.without(domain) : all.with(domain, now);
         }
     };
+
+    /// The sum of the quotas of removed users whose mail is kept.
+    static final Derivation<Removed, ImageMap<BigInteger>> KEPT_BY_DOMAIN = new Derivation<>() {
+        @Override
+        public ImageMap<BigInteger> empty() {
+            return ImageMap.empty();
+        }
+
+        @Override
+        public ImageMap<BigInteger> after(ImageMap<BigInteger> all, RowChange<Removed> change) {
+            return plusKept(plusKept(all, change.before(), -1), change.after(), 1);
+        }
+    };
+
+    private static ImageMap<BigInteger> plusKept(ImageMap<BigInteger> all, Optional<Removed> row, int times) {
+        if (row.isEmpty() || row.get().due()) {
+            return all;
+        }
+        User user = row.get().user();
+        String domain = Addresses.domain(user.address());
+        BigInteger sum = all.getOrDefault(domain, BigInteger.ZERO).add(BigInteger.valueOf(times * user.quotaBytes()));
+        return sum.signum() == 0 ? all.without(domain) : all.with(domain, sum);
+    }
 
     private DomainTally plus(Optional<User> row, int times) {
         return row.map(user -> new DomainTally(

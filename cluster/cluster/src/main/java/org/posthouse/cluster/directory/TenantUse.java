@@ -12,7 +12,7 @@ import org.posthouse.cluster.change.Event;
 
 /// What a tenant has of the things that are limited.
 ///
-/// @param quotaBytes the sum of the users' quotas
+/// @param quotaBytes the sum of the users' quotas, with those of removed users while their mail is kept
 /// @param withoutQuota how many users have none
 /// @param enabled how many users can log in
 public record TenantUse(int domains, int users, long quotaBytes, int withoutQuota, int enabled) {
@@ -24,16 +24,21 @@ public record TenantUse(int domains, int users, long quotaBytes, int withoutQuot
         directory.tenants().keySet().forEach(name -> all.put(name, NONE));
         if (!all.isEmpty()) {
             Map<String, DomainTally> tallies = DomainTally.BY_DOMAIN.of(directory.users());
+            Map<String, BigInteger> kept = DomainTally.KEPT_BY_DOMAIN.of(directory.removed());
             directory
                     .domains()
                     .forEach((name, domain) -> all.computeIfPresent(
-                            domain.tenant(), (_, use) -> use.withDomain(tallies.getOrDefault(name, DomainTally.NONE))));
+                            domain.tenant(),
+                            (_, use) -> use.withDomain(
+                                    tallies.getOrDefault(name, DomainTally.NONE),
+                                    kept.getOrDefault(name, BigInteger.ZERO))));
         }
         return all;
     }
 
-    private TenantUse withDomain(DomainTally more) {
+    private TenantUse withDomain(DomainTally more, BigInteger keptBytes) {
         long sum = more.quotaBytes()
+                .add(keptBytes)
                 .add(BigInteger.valueOf(quotaBytes))
                 .min(BigInteger.valueOf(Long.MAX_VALUE))
                 .longValue();
@@ -63,7 +68,7 @@ public record TenantUse(int domains, int users, long quotaBytes, int withoutQuot
                 || (limits.quotaBytes() > 0 && next.withoutQuota > withoutQuota)) {
             return Optional.of("each user of " + name + " needs a quota, and all together may have "
                     + megabytes(limits.quotaBytes()) + "; " + megabytes(Math.max(0, limits.quotaBytes() - quotaBytes))
-                    + " are left");
+                    + " are left, and removed users count until their mail is deleted");
         }
         return Optional.empty();
     }
@@ -76,10 +81,12 @@ public record TenantUse(int domains, int users, long quotaBytes, int withoutQuot
         return (bytes >> 20) + " MB";
     }
 
-    /// Refuses a decision that takes a tenant over a limit, whichever command has led to it.
+    /// Refuses a decision that takes a tenant over a limit, whichever command has led to it. Mail that could not
+    /// be handed over is kept all the same.
     public static Optional<String> refusal(ClusterImage image, List<Event> events) {
         if (image.directory().tenants().isEmpty()
                 || events.stream()
+                        .filter(event -> !(event instanceof Event.RemovedPut))
                         .noneMatch(event -> event instanceof Event.OfDirectory || event instanceof AddressingEvent)) {
             return Optional.empty();
         }

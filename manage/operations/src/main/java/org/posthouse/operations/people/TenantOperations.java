@@ -13,11 +13,13 @@ import static org.posthouse.operations.Op.Trait.LOCAL_ONLY;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.posthouse.admin.AuditEntry;
 import org.posthouse.admin.AuditQuery;
 import org.posthouse.admin.AuditService;
@@ -184,6 +186,7 @@ public final class TenantOperations {
         }
     }
 
+    /// @param removedUsers those whose mail is kept, which counts in the quotas, bytes and messages
     /// @param quotaBytes the sum of its users' quotas
     /// @param usedBytes and `messages`: absent if a virtual server does not answer
     public record Usage(
@@ -193,6 +196,7 @@ public final class TenantOperations {
             boolean suspended,
             List<String> domains,
             int users,
+            int removedUsers,
             long quotaBytes,
             Optional<Long> usedBytes,
             Optional<Long> messages,
@@ -204,26 +208,47 @@ public final class TenantOperations {
         public List<Usage> run(Invocation call) throws IOException {
             ClusterImage image = call.image().named();
             DirectoryImage directory = image.directory();
-            Map<String, List<User>> users = directory.users().values().stream()
-                    .collect(Collectors.groupingBy(user -> Tenants.nameOf(directory, user.address())));
-            users.remove(Tenants.HOST);
-            Map<String, UsageService.Figures> figures = users.isEmpty()
-                    ? Map.of()
-                    : UsageClient.gather(
-                            call,
-                            image,
-                            users.values().stream().flatMap(List::stream).toList());
+            Map<String, List<User>> users = byTenant(directory, directory.users().values().stream());
+            Map<String, List<User>> removed = byTenant(
+                    directory,
+                    directory.removed().values().stream()
+                            .filter(each -> !each.due())
+                            .map(DirectoryImage.Removed::user));
+            Map<String, UsageService.Figures> figures = new HashMap<>(UsageClient.gatherRemoved(
+                    call, image, removed.values().stream().flatMap(List::stream).toList()));
+            if (!users.isEmpty()) {
+                figures.putAll(UsageClient.gather(
+                        call,
+                        image,
+                        users.values().stream().flatMap(List::stream).toList()));
+            }
             return directory.tenants().values().stream()
-                    .map(tenant -> usage(directory, tenant, users.getOrDefault(tenant.name(), List.of()), figures))
+                    .map(tenant -> usage(
+                            directory,
+                            tenant,
+                            users.getOrDefault(tenant.name(), List.of()),
+                            removed.getOrDefault(tenant.name(), List.of()),
+                            figures))
                     .toList();
         }
 
+        private static Map<String, List<User>> byTenant(DirectoryImage directory, Stream<User> users) {
+            return users.filter(user -> Tenants.of(directory, user.address()).isPresent())
+                    .collect(Collectors.groupingBy(user -> Tenants.nameOf(directory, user.address())));
+        }
+
         private static Usage usage(
-                DirectoryImage directory, Tenant tenant, List<User> users, Map<String, UsageService.Figures> all) {
-            Optional<List<UsageService.Figures>> figures = Optional.of(users)
-                    .filter(_ -> users.stream().allMatch(user -> all.containsKey(user.address())))
-                    .map(_ ->
-                            users.stream().map(user -> all.get(user.address())).toList());
+                DirectoryImage directory,
+                Tenant tenant,
+                List<User> users,
+                List<User> removed,
+                Map<String, UsageService.Figures> all) {
+            List<String> names = Stream.concat(
+                            users.stream().map(User::address), removed.stream().map(UsageService::nameOfRemoved))
+                    .toList();
+            Optional<List<UsageService.Figures>> figures = Optional.of(names)
+                    .filter(all.keySet()::containsAll)
+                    .map(_ -> names.stream().map(all::get).toList());
             return new Usage(
                     tenant.name(),
                     tenant.displayName(),
@@ -231,7 +256,10 @@ public final class TenantOperations {
                     tenant.suspended().isPresent(),
                     Tenants.domains(directory, tenant.name()),
                     users.size(),
-                    users.stream().mapToLong(User::quotaBytes).sum(),
+                    removed.size(),
+                    Stream.concat(users.stream(), removed.stream())
+                            .mapToLong(User::quotaBytes)
+                            .sum(),
                     figures.map(each ->
                             each.stream().mapToLong(UsageService.Figures::bytes).sum()),
                     figures.map(each -> each.stream()
@@ -250,7 +278,9 @@ public final class TenantOperations {
                                     each.suspended ? "suspended" : "active",
                                     each.domains.size()
                                             + (each.limits.domains() == 0 ? "" : " of " + each.limits.domains()),
-                                    each.users + (each.limits.users() == 0 ? "" : " of " + each.limits.users()),
+                                    each.users
+                                            + (each.limits.users() == 0 ? "" : " of " + each.limits.users())
+                                            + (each.removedUsers == 0 ? "" : ", " + each.removedUsers + " removed"),
                                     BackupResult.size(each.quotaBytes)
                                             + (each.limits.quotaBytes() == 0
                                                     ? ""

@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import org.posthouse.calls.Calls;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import org.posthouse.cluster.Capability;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
@@ -18,6 +20,8 @@ import org.posthouse.operations.Invocation;
 final class UsageClient {
     /// For more users than this, an owner reports all of its own.
     private static final int NAMED_MAX = 100;
+
+    private static final int REMOVED_AT_ONCE = 1000;
 
     /// A list is more useful soon and without figures than after a failover.
     private static final Duration PATIENCE = Duration.ofSeconds(2);
@@ -35,13 +39,34 @@ final class UsageClient {
                 ? List.of()
                 : users.stream().map(User::address).toList();
         for (String server : users.stream().map(User::virtualServer).distinct().toList()) {
-            try {
-                Calls calls = call.control().calls().startingFrom(image).waiting(PATIENCE);
-                all.putAll(calls.call(UsageService.CALL, new UsageService.Query(server, only)));
-            } catch (IOException e) {
-                call.tell("Space used and last logins on " + server + " are missing: " + e.getMessage());
-            }
+            all.putAll(ask(call, image, new UsageService.Query(server, only)));
         }
         return all;
+    }
+
+    /// The same for removed users, by [UsageService#nameOfRemoved].
+    static Map<String, Figures> gatherRemoved(Invocation call, ClusterImage image, Collection<User> users) {
+        Map<String, Figures> all = new HashMap<>();
+        users.stream().collect(Collectors.groupingBy(User::virtualServer)).forEach((server, its) -> {
+            Iterator<List<String>> pages = its.stream()
+                    .map(UsageService::nameOfRemoved)
+                    .gather(Gatherers.windowFixed(REMOVED_AT_ONCE))
+                    .iterator();
+            for (boolean answers = true; answers && pages.hasNext(); ) {
+                Map<String, Figures> some = ask(call, image, new UsageService.Query(server, pages.next()));
+                all.putAll(some);
+                answers = !some.isEmpty();
+            }
+        });
+        return all;
+    }
+
+    private static Map<String, Figures> ask(Invocation call, ClusterImage image, UsageService.Query query) {
+        try {
+            return call.control().calls().startingFrom(image).waiting(PATIENCE).call(UsageService.CALL, query);
+        } catch (IOException e) {
+            call.tell("Space used and last logins on " + query.server() + " are missing: " + e.getMessage());
+            return Map.of();
+        }
     }
 }

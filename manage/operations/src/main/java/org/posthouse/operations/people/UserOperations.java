@@ -397,6 +397,7 @@ public final class UserOperations {
             @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> usedBytes,
             @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> messages,
             @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> lastLogin,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> unusedSince,
             @JsonIgnore String state)
             implements UserRow {
         static CurrentUser of(User user, Map<String, Figures> all) {
@@ -415,10 +416,14 @@ public final class UserOperations {
                     user.displayName(),
                     figures.map(Figures::bytes),
                     figures.map(Figures::messages),
-                    figures.map(Figures::lastLogin)
-                            .filter(seconds -> seconds > 0)
-                            .map(seconds -> Instant.ofEpochSecond(seconds).toString()),
+                    time(figures.map(Figures::lastLogin)),
+                    time(figures.map(Figures::unusedSince)),
                     user.team() && user.takesMail() ? "team mailbox" : user.stateText());
+        }
+
+        private static Optional<String> time(Optional<Long> seconds) {
+            return seconds.filter(known -> known > 0)
+                    .map(known -> Instant.ofEpochSecond(known).toString());
         }
 
         String usedText() {
