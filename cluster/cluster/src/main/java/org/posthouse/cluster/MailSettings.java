@@ -272,13 +272,13 @@ public final class MailSettings {
             "notify-senders",
             "off",
             ON_OFF,
-            "Whether users are told when scanning withholds or changes their mail.");
+            "Whether users are told when scanning withholds or changes their mail for a clear find.");
     public static final Setting<Boolean> NOTIFY_RECIPIENTS = add(
             11,
             "notify-recipients",
             "off",
             ON_OFF,
-            "Whether users are told when mail for them, other than spam, is quarantined.");
+            "Whether users are told when mail for them is quarantined for a clear find other than spam.");
     public static final Setting<List<String>> NOTIFY_LANGUAGE = add(
             11,
             "notify-language",
