@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.directory.AccountState;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.delivery.AddressBook;
 import org.posthouse.delivery.ClusterOutgoing;
@@ -67,8 +68,7 @@ public final class LocalSending {
                         user.displayName(),
                         user.formerly(),
                         addresses.delegated(address),
-                        user.enabled(),
-                        user.locked(),
+                        AccountState.of(directory.get(), user),
                         user.profile().ownLanguage()))
                 .orElse(Sending.Profile.NONE));
     }

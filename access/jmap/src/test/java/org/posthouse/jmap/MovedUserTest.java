@@ -49,6 +49,11 @@ class MovedUserTest {
         public void prepare() {}
 
         @Override
+        public boolean isShut(String user) {
+            return false;
+        }
+
+        @Override
         public boolean valid(String user, String credential) {
             return true;
         }

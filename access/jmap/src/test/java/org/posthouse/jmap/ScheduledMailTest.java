@@ -239,10 +239,9 @@ class ScheduledMailTest extends WritingFixture {
         assertThat(messages(bob, "INBOX")).isOne();
     }
 
-    private void disableAnn() {
-        var users = new TreeMap<>(directory.users());
-        users.put(ann.address(), new DirectoryImage.User(ann.address(), "", "vs1", false, 0));
-        directory = new DirectoryImage(directory.domains(), users, directory.aliases());
+    private void convertAnn() {
+        directory = directory.with(
+                new Event.UserPut(directory.users().get(ann.address()).withTeam(true)));
     }
 
     private void lockAnn(Optional<AccountLock> lock) {
@@ -270,9 +269,9 @@ class ScheduledMailTest extends WritingFixture {
     }
 
     @Test
-    void aDisabledUserIsToldInstead() throws IOException {
+    void aTeamMailboxIsToldOfWhatItsFormerUserHadScheduled() throws IOException {
         String id = schedule();
-        disableAnn();
+        convertAnn();
         sendDue();
         assertThat(outcome(id)).isEqualTo(FAILED);
         assertThat(notice()).startsWith("Your message was not sent: Später").contains("disabled", bob.address());
@@ -282,7 +281,7 @@ class ScheduledMailTest extends WritingFixture {
     @Test
     void theNoticeIsInTheUsersLanguage() throws IOException {
         schedule();
-        disableAnn();
+        convertAnn();
         var user = directory.users().get(ann.address());
         directory =
                 directory.with(new Event.UserPut(user.withProfile(user.profile().withLanguage("de"))));
@@ -322,7 +321,7 @@ class ScheduledMailTest extends WritingFixture {
             try {
                 String id = test.schedule();
                 if (fails) {
-                    test.disableAnn();
+                    test.convertAnn();
                 }
                 JournalTest.Dying owner = new JournalTest.Dying(test.store, point);
                 attempt.accept(test, owner);

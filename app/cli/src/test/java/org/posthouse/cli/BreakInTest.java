@@ -1,24 +1,17 @@
 package org.posthouse.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.posthouse.jmap.protocol.Ids;
-import org.posthouse.jmap.sending.ScheduledMail;
-import org.posthouse.mailstore.MailStore;
 import org.posthouse.testkit.DavTexts;
 import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.RefusedException;
@@ -27,72 +20,7 @@ import org.posthouse.testkit.Wait;
 import org.posthouse.wire.JsonMappers;
 
 /// `user lock`, `user ways`, `user close`, notices, and a domain without outside forwards.
-class BreakInTest extends TenantFixture {
-    private static final String APPLE = " xmlns='http://calendarserver.org/ns/'";
-
-    private String user(String name) throws IOException {
-        addUsers(name + "@acme.example");
-        return name + "@acme.example";
-    }
-
-    private List<JsonNode> ways(String user, String... kinds) throws IOException {
-        return JsonMappers.DATA
-                .readTree(type("user ways " + user + " --json"))
-                .get("ways")
-                .valueStream()
-                .filter(way -> List.of(kinds).contains(way.get("kind").asText()))
-                .toList();
-    }
-
-    private void close(String user, String... kinds) throws IOException {
-        type("user close " + user
-                + ways(user, kinds).stream()
-                        .map(way -> " " + way.get("id").asText())
-                        .collect(Collectors.joining()));
-        assertThat(ways(user, kinds)).isEmpty();
-    }
-
-    private String say(String user, String... commands) {
-        try (ImapClient imap = imap(user)) {
-            StringBuilder all = new StringBuilder();
-            for (String command : commands) {
-                for (ImapClient.Response line : imap.command(command)) {
-                    all.append(line.text());
-                    line.literals().forEach(bytes -> all.append(new String(bytes, UTF_8)));
-                }
-            }
-            return all.toString();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private String mail(String user) {
-        return say(user, "EXAMINE INBOX", "UID FETCH 1:* BODY[]");
-    }
-
-    private void script(String user, String name, String text) throws IOException {
-        Files.writeString(folder.resolve(name + ".sieve"), text);
-        type("sieve put " + user + " ~/" + name + ".sieve --activate");
-    }
-
-    private JsonNode jmap(String user, String method, String arguments) throws IOException {
-        try (Web web = web().user(user)) {
-            String request = """
-                    {'using':['urn:ietf:params:jmap:core','urn:ietf:params:jmap:mail',
-                      'urn:ietf:params:jmap:submission','urn:ietf:params:jmap:vacationresponse'],
-                     'methodCalls':[['%s',{'accountId':'%s',%s},'a']]}
-                    """.formatted(method, Ids.account(user), arguments);
-            return JsonMappers.DATA
-                    .readTree(web.post("/jmap/api", request).body())
-                    .at("/methodResponses/0/1");
-        }
-    }
-
-    private void drain(String sender) {
-        Wait.until("the queue", () -> !type("queue list").contains(sender));
-    }
-
+class BreakInTest extends WaysFixture {
     @Test
     void onlyUnlockLiftsALock() throws IOException {
         String user = user("lena");
@@ -150,23 +78,6 @@ class BreakInTest extends TenantFixture {
         close(user, kinds);
         type("user unlock " + user);
         assertThat(working(user, thief, url, link)).isEmpty();
-    }
-
-    /// Returns the path of the calendar's link.
-    private String shareCollections(String user, String reader) throws IOException {
-        try (Web dav = web().user(user)) {
-            String calendar = "/dav/calendars/" + user + "/default/";
-            for (String path : List.of(calendar, "/dav/addressbooks/" + user + "/default/")) {
-                dav.post(
-                        path,
-                        "<share" + APPLE + "><set><href xmlns='DAV:'>mailto:" + reader
-                                + "</href><read/></set></share>");
-            }
-            dav.post(calendar, "<publish-calendar" + APPLE + "/>");
-            return dav.send("PROPFIND", calendar, DavTexts.propfind("<publish-url" + APPLE + "/>"))
-                    .body()
-                    .replaceFirst("(?s).*(/calendar/[^<]+).*", "$1");
-        }
     }
 
     private Set<String> working(String user, String thief, String url, String link) {
@@ -404,41 +315,5 @@ class BreakInTest extends TenantFixture {
         type("user unlock " + user);
         receive(user, "bill");
         assertThat(say(user, "STATUS Bills (MESSAGES)")).contains("MESSAGES 1");
-    }
-
-    @Test
-    void aSuspensionKeepsScheduledMailRedirectsAndReplies() throws IOException {
-        String user = "paula@paused.example";
-        type("tenant add paused", "domain add paused.example --tenant paused");
-        addUsers(user, "pia@paused.example");
-        submit(user, user, user, "later");
-        script(user, "main", "require \"copy\"; redirect :copy \"paula@home.example\";");
-        jmap(user, "VacationResponse/set", "'update':{'singleton':{'isEnabled':true}}");
-        JsonNode created = jmap(user, "EmailSubmission/set", """
-                'create':{'s':{'identityId':%s,'emailId':%s,'envelope':{
-                  'mailFrom':{'email':'%s','parameters':{'HOLDFOR':'8'}},
-                  'rcptTo':[{'email':'pia@paused.example'}]}}}""".formatted(
-                        jmap(user, "Identity/get", "'ids':null").at("/list/0/id"),
-                        jmap(user, "Email/query", "'limit':1").at("/ids/0"),
-                        user));
-        long due = Instant.parse(created.at("/created/s/sendAt").asText()).toEpochMilli();
-        type("tenant suspend paused");
-        String asker = user("zeno");
-        submit(asker, asker, user, "question\r\nTo: " + user);
-        Wait.until(
-                "the redirect and the reply",
-                () -> type("queue list")
-                                .lines()
-                                .filter(line -> line.contains("is suspended"))
-                                .count()
-                        == 2,
-                () -> type("queue list"));
-        MailStore store = node.ownedStore("vs1").orElseThrow();
-        Wait.until(
-                "the scheduled mail's turn",
-                () -> ScheduledMail.DUE.in(store).get(user).orElse(Long.MAX_VALUE) > due + 2000);
-        assertThat(ways(user, "scheduled-mail")).hasSize(1);
-        type("tenant resume paused", "queue retry");
-        Wait.until("the reply", () -> mail(asker).contains("Auto: question"));
     }
 }

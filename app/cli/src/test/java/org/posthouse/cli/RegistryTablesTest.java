@@ -21,6 +21,7 @@ import org.posthouse.cluster.change.TenantCommand;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.cluster.coordinator.Coordinator;
+import org.posthouse.cluster.directory.AccountState;
 import org.posthouse.cluster.directory.Forward;
 import org.posthouse.cluster.tables.TableKind;
 import org.posthouse.cluster.tables.TableKind.Nature;
@@ -303,7 +304,7 @@ class RegistryTablesTest extends TenantFixture {
         type("apply ~/rescued/directory.yaml --yes", "user import ~/rescued/users.csv --replace-passwords");
 
         image = node.image();
-        assertThat(image.directory().isLocked(robbed)).isTrue();
+        assertThat(AccountState.of(image.directory(), robbed)).isEqualTo(AccountState.LOCKED);
         assertThat(image.directory().forwards()).doesNotContainKey(robbed);
         assertThat(image.directory().forwards().get(careful))
                 .isEqualTo(new Forward(careful, List.of("home@far.example"), true));
@@ -321,7 +322,7 @@ class RegistryTablesTest extends TenantFixture {
                 .isEqualTo(key.secret());
 
         type("user unlock " + robbed, "apply ~/rescued/directory.yaml --yes");
-        assertThat(node.image().directory().isLocked(robbed)).isFalse();
+        assertThat(AccountState.of(node.image().directory(), robbed)).isEqualTo(AccountState.ACTIVE);
     }
 
     /// Rescues a copy of the node's configuration.

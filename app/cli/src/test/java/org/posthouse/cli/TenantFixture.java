@@ -182,9 +182,13 @@ abstract class TenantFixture {
         }
 
         Web user(String user) {
+            return user(user, PASSWORD);
+        }
+
+        Web user(String user, String password) {
             headers.put(
                     "Authorization",
-                    "Basic " + Base64.getEncoder().encodeToString((user + ":" + PASSWORD).getBytes(UTF_8)));
+                    "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(UTF_8)));
             headers.put("Depth", "1");
             return this;
         }

@@ -16,6 +16,10 @@ import org.posthouse.cluster.maps.ImageMap;
 /// It leaves out texts that a release words by itself, so a replay and an older release's snapshot agree.
 public final class ImageDigest {
     private static final List<String> LEFT_OUT = List.of("history", "reason");
+
+    /// Components that count only when they have a value, so that a release which lacks them finds the same sum.
+    private static final List<String> ADDED = List.of("setBy");
+
     private static final Derivation<Object, Long> ROWS = Derivation.sum((key, row) -> mix(hash(key), hash(row)));
 
     private static final ClassValue<List<Method>> ACCESSORS = new ClassValue<>() {
@@ -37,7 +41,7 @@ public final class ImageDigest {
     }
 
     /// Zero for whatever is empty, because JSON leaves that out.
-    private static long hash(Object value) {
+    static long hash(Object value) {
         return switch (value) {
             case null -> 0;
             case ImageMap<?> rows -> hashRows(rows);
@@ -64,7 +68,8 @@ public final class ImageDigest {
         long sum = 0;
         for (Method accessor : ACCESSORS.get(record.getClass())) {
             try {
-                sum = mix(sum, hash(accessor.invoke(record)));
+                long part = hash(accessor.invoke(record));
+                sum = part == 0 && ADDED.contains(accessor.getName()) ? sum : mix(sum, part);
             } catch (ReflectiveOperationException e) {
                 throw new IllegalStateException("cannot read " + accessor, e);
             }

@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.posthouse.cluster.directory.Forward;
 
 class ImageDigestTest {
     private final Set<Class<?>> seen = new HashSet<>();
@@ -38,6 +39,16 @@ class ImageDigestTest {
                 leaves.add(plain);
             }
         }
+    }
+
+    /// Nodes of 0.4.0, whose forwards have no origin, compare their sums with ours.
+    @Test
+    void anOriginCountsOnlyIfAForwardHasOne() {
+        record Earlier(String address, List<String> targets, boolean keepCopy) {}
+        var forward = new Forward("ann@example.org", List.of("ann@home.example"), true);
+        assertThat(ImageDigest.hash(forward))
+                .isEqualTo(ImageDigest.hash(new Earlier(forward.address(), forward.targets(), true)))
+                .isNotEqualTo(ImageDigest.hash(forward.with(Optional.of(Forward.SetBy.USER))));
     }
 
     /// Another type's text could differ from node to node, and healthy nodes would be refilled.

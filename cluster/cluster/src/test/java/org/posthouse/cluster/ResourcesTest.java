@@ -9,13 +9,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.posthouse.cluster.change.AddressingEvent.ForwardPut;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
+import org.posthouse.cluster.change.RegistryUpdated;
 import org.posthouse.cluster.change.RestrictedRole;
+import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.coordinator.Coordinator;
 import org.posthouse.cluster.coordinator.FailoverPlanner;
 import org.posthouse.cluster.coordinator.StateJudgement;
+import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.directory.Forward;
+import org.posthouse.cluster.directory.ForwardOrigins;
 import org.posthouse.cluster.flow.Scanning;
 import org.posthouse.cluster.heartbeat.Facts;
 import org.posthouse.cluster.heartbeat.LeaseWord;
@@ -320,6 +326,30 @@ class ResourcesTest extends ModelStories {
         assertThat(raised(old, 2, 2, 2)).as("one was not heard").isEmpty();
     }
 
+    /// The keys and values are as 0.4.0 writes them.
+    @Test
+    void theUpgradeFindsOutWhoHasSetEachForward() {
+        ClusterImage old = cluster.image.with(new Event.FeatureLevelRaised(29), cluster.image.version(), 0);
+        var origins = Map.of(
+                "ann", "{\"millis\":1,\"who\":\"root\",\"protocol\":\"command-line\"}",
+                "bob", "{\"millis\":1,\"who\":\"bob@example.org\",\"protocol\":\"console\"}",
+                "cat", "{\"millis\":1,\"who\":\"maiden-name@example.org\",\"protocol\":\"console\"}",
+                "dan", "{}");
+        for (String name : origins.keySet()) {
+            String user = name + "@example.org";
+            var origin = UpdateRegistry.Write.put(ForwardOrigins.TABLE, user + " e64b54c708d230a7", origins.get(name));
+            old = old.with(new Event.UserPut(new DirectoryImage.User(user, "", "vs1", false, 0)), old.version(), 0)
+                    .with(new ForwardPut(new Forward(user, List.of("x@far.example"), false)), old.version(), 0)
+                    .with(new RegistryUpdated(List.of(origin), ""), old.version(), 0);
+        }
+        assertThat(raised(old, 29, 30, 30, 30)).isEmpty();
+        assertThat(raised(old, 30, 30, 30, 30))
+                .filteredOn(ForwardPut.class::isInstance)
+                .map(event -> ((ForwardPut) event).forward())
+                .map(forward -> forward.address() + " " + forward.setBy().orElseThrow())
+                .containsExactly("ann@example.org ADMINISTRATOR", "bob@example.org USER");
+    }
+
     private static List<Event> raised(ClusterImage image, int... levels) {
         SortedMap<String, Facts.Heard> heard = new TreeMap<>();
         for (int i = 0; i < levels.length; i++) {
@@ -330,7 +360,7 @@ class ResourcesTest extends ModelStories {
         }
         List<Event> events = new ArrayList<>(Coordinator.decide(image, new Command.Tick(new Facts(heard, 0, true)), 0)
                 .events());
-        events.removeIf(event -> !(event instanceof Event.FeatureLevelRaised));
+        events.removeIf(event -> !(event instanceof Event.FeatureLevelRaised || event instanceof ForwardPut));
         return events;
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.posthouse.cluster.directory.AccountState;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.records.RecordCodec;
@@ -21,6 +22,7 @@ import org.posthouse.mailstore.records.RecordRole;
 /// @param version rises with each change; whoever was told of an earlier one is told again
 /// @param to the first moment that is not in it
 /// @param ofTeam whether it was set for a team mailbox; it ends when the mailbox is converted, either way
+/// @param byAdministrator whether one has set it, so that it also answers for a leaver
 public record Vacation(
         long version,
         boolean enabled,
@@ -30,7 +32,8 @@ public record Vacation(
         Optional<String> text,
         Optional<String> html,
         Outside outside,
-        boolean ofTeam) {
+        boolean ofTeam,
+        boolean byAdministrator) {
     /// One record, under the empty key.
     public static final RecordKind<Vacation> KIND = RecordKind.ofUser(
             "vacation",
@@ -43,6 +46,8 @@ public record Vacation(
 
     /// The part of a memo that all releases know.
     private static final int FIRST_WORDS = 7;
+
+    private static final int WORDS_UP_TO_TEAM = 11;
 
     private static final Vacation NONE = new Vacation(
             0, false, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
@@ -57,6 +62,20 @@ public record Vacation(
     /// @param subject and `text`: used only for [OutsideReply#OTHER]
     public record Outside(OutsideReply reply, Optional<String> subject, Optional<String> text) {
         public static final Outside DEFAULT = new Outside(OutsideReply.SAME, Optional.empty(), Optional.empty());
+    }
+
+    /// Creates one that no administrator has set.
+    public Vacation(
+            long version,
+            boolean enabled,
+            Optional<Instant> from,
+            Optional<Instant> to,
+            Optional<String> subject,
+            Optional<String> text,
+            Optional<String> html,
+            Outside outside,
+            boolean ofTeam) {
+        this(version, enabled, from, to, subject, text, html, outside, ofTeam, false);
     }
 
     /// Creates a user's reply that is the same for all senders.
@@ -76,10 +95,11 @@ public record Vacation(
         return KIND.in(store, user).get("").orElse(NONE);
     }
 
-    /// The one that answers mail. A locked user has none, since nobody could log in to end it.
+    /// The one that answers mail. That of a shut account does so only if an administrator has set it.
     public static Vacation inForce(DirectoryImage directory, MailStore store, String user) {
         String address = directory.currentAddress(user);
-        return directory.isLocked(address) ? NONE : of(store, user).asOf(directory.isTeam(address));
+        Vacation set = of(store, user).asOf(directory.isTeam(address));
+        return AccountState.of(directory, address).follows(set.byAdministrator) ? set : NONE;
     }
 
     /// Returns it as it counts for a team mailbox or a user: switched off if it was set for the other kind.
@@ -93,13 +113,22 @@ public record Vacation(
             case SAME -> Optional.of(this);
             case OTHER ->
                 Optional.of(new Vacation(
-                        version, enabled, from, to, outside.subject, outside.text, Optional.empty(), outside, ofTeam));
+                        version,
+                        enabled,
+                        from,
+                        to,
+                        outside.subject,
+                        outside.text,
+                        Optional.empty(),
+                        outside,
+                        ofTeam,
+                        byAdministrator));
             case NONE -> Optional.empty();
         };
     }
 
     private Vacation with(long newVersion, boolean on) {
-        return new Vacation(newVersion, on, from, to, subject, text, html, outside, ofTeam);
+        return new Vacation(newVersion, on, from, to, subject, text, html, outside, ofTeam, byAdministrator);
     }
 
     /// Switches a user's off. The record stays, or a restore would bring the old one back.
@@ -135,10 +164,13 @@ public record Vacation(
                 extended
                         ? new Outside(OutsideReply.valueOf(words.get(7).orElseThrow()), words.get(8), words.get(9))
                         : Outside.DEFAULT,
-                extended && Boolean.parseBoolean(words.get(10).orElseThrow()));
+                extended && Boolean.parseBoolean(words.get(10).orElseThrow()),
+                words.size() > WORDS_UP_TO_TEAM
+                        && Boolean.parseBoolean(words.get(11).orElseThrow()));
     }
 
     private String memo() {
+        int words = ofTeam || !outside.equals(Outside.DEFAULT) ? WORDS_UP_TO_TEAM : FIRST_WORDS;
         return Stream.of(
                         Optional.of(version),
                         Optional.of(enabled),
@@ -150,8 +182,9 @@ public record Vacation(
                         Optional.of(outside.reply),
                         outside.subject,
                         outside.text,
-                        Optional.of(ofTeam))
-                .limit(ofTeam || !outside.equals(Outside.DEFAULT) ? Long.MAX_VALUE : FIRST_WORDS)
+                        Optional.of(ofTeam),
+                        Optional.of(byAdministrator))
+                .limit(byAdministrator ? Long.MAX_VALUE : words)
                 .map(word -> word.map(some -> "=" + URLEncoder.encode(some.toString(), UTF_8))
                         .orElse("-"))
                 .collect(Collectors.joining(" "));

@@ -5,12 +5,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.posthouse.cluster.directory.AccountState;
 import org.posthouse.cluster.directory.DirectoryImage;
-import org.posthouse.cluster.directory.DirectoryImage.User;
-import org.posthouse.cluster.directory.Tenant;
-import org.posthouse.cluster.directory.Tenants;
 import org.posthouse.cluster.flow.Connector;
 import org.posthouse.delivery.HourlyLimit;
 import org.posthouse.delivery.SentCopies;
@@ -46,30 +45,24 @@ final class Deliveries {
         return crashes.run(work, () -> new Attempt(tools, BouncedOriginal.hide(message)).at(of(domain), expired));
     }
 
-    /// Whether it is on its way outside from a locked user, or from such a user's rule or forward.
-    boolean isLockedIn(Queued message, String domain) {
-        String account = HourlyLimit.accountOf(message.attributes());
-        return !account.isEmpty()
-                && Stream.concat(Stream.of(account), message.attributes().get(Attributes.ACCOUNT).stream())
-                        .flatMap(name -> tools.redirects().user(name).stream())
-                        .anyMatch(User::locked)
-                && message.onward().stream()
-                        .filter(of(domain))
-                        .anyMatch(each -> !JournalRules.isArchive(each)
-                                && !Redirect.is(each.user())
-                                && !tools.redirects().isOurs(each.user()));
-    }
-
-    /// Whether it is on its way out of a suspended tenant, be it from a user, a rule, a forward or a list.
-    boolean isSuspended(Queued message, String domain) {
+    /// Returns the state that keeps it from leaving: that of the user, rule, forward or list that it comes from.
+    Optional<AccountState> heldBy(Queued message, String domain) {
         DirectoryImage image = tools.redirects().image().directory();
-        String account = message.attributes()
-                .get(HourlyLimit.SENT_BY_RULE_OF)
-                .orElseGet(() -> HourlyLimit.accountOf(message.attributes()));
-        return Tenants.of(image, account).flatMap(Tenant::suspended).isPresent()
-                && message.onward().stream()
+        String counted = HourlyLimit.accountOf(message.attributes());
+        String account = message.attributes().get(HourlyLimit.SENT_BY_RULE_OF).orElse(counted);
+        // What an intruder has written must not leave by a colleague's forward either.
+        boolean locked = Stream.concat(
+                        Stream.of(account, counted), message.attributes().get(Attributes.ACCOUNT).stream())
+                .anyMatch(name -> AccountState.of(image, name) == AccountState.LOCKED);
+        return Optional.of(locked ? AccountState.LOCKED : AccountState.of(image, account))
+                .filter(AccountState::holdsQueue)
+                .filter(_ -> message.onward().stream()
                         .filter(of(domain))
-                        .anyMatch(each -> !JournalRules.isArchive(each) && HourlyLimit.leaves(image, account, each));
+                        .filter(each -> !JournalRules.isArchive(each))
+                        .anyMatch(each -> HourlyLimit.leaves(image, account, each)
+                                || (locked
+                                        && !Redirect.is(each.user())
+                                        && !tools.redirects().isOurs(each.user()))));
     }
 
     /// Gives up its recipients at a domain that has been silent all the time.

@@ -12,6 +12,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.posthouse.cluster.directory.AccountState;
 import org.posthouse.delivery.HourlyLimit;
 import org.posthouse.delivery.journal.JournalRules;
 import org.posthouse.jobs.Background;
@@ -215,13 +216,13 @@ final class Scheduler implements AutoCloseable {
         try {
             var _ = store.enter();
             Optional<Queued> message = current(key);
+            Optional<AccountState> held = message.flatMap(found -> deliveries.heldBy(found, key.domain()));
             if (message.isEmpty()) {
                 outcome = () -> schedule.drop(key);
-            } else if (deliveries.isLockedIn(message.get(), key.domain())) {
-                outcome = () -> schedule.failed(key, Told.here(451, "4.7.0", "the sender's account is locked"), now());
-            } else if (deliveries.isSuspended(message.get(), key.domain())) {
-                outcome =
-                        () -> schedule.failed(key, Told.here(451, "4.7.0", "the sender's account is suspended"), now());
+            } else if (held.isPresent()) {
+                Told why = Told.here(
+                        451, "4.7.0", "the sender's account is " + held.get().word());
+                outcome = () -> schedule.failed(key, why, now());
             } else {
                 Attempt.Result result = deliveries.attempt(
                         message.get(),

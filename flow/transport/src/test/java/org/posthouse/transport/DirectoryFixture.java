@@ -81,7 +81,8 @@ abstract class DirectoryFixture extends TransportFixture {
     }
 
     void forward(String user, boolean copy, String... targets) {
-        run(new AddressingCommand.SetForward(new Forward(user, List.of(targets), copy)));
+        run(new AddressingCommand.SetForward(
+                new Forward(user, List.of(targets), copy, Optional.of(Forward.SetBy.ADMINISTRATOR))));
     }
 
     void list(Posting posting, String... members) {

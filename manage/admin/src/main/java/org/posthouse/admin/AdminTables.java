@@ -1,5 +1,6 @@
 package org.posthouse.admin;
 
+import org.posthouse.cluster.directory.ForwardOrigins;
 import org.posthouse.cluster.tables.TableKind;
 import org.posthouse.cluster.tables.TableKind.Export;
 import org.posthouse.cluster.tables.TableKind.Nature;
@@ -33,7 +34,7 @@ public final class AdminTables implements TableKind.Declarations {
     public static final TableKind ACCESS_RULES = TableKind.ofCluster("access-rules", Restore.ALWAYS);
 
     public static final TableKind WAY_ORIGINS = TableKind.ofUser(
-                    "user.way-origins", Writer.CLUSTER, Way.NONE, Removal.WITH_PERSON, Restore.ALWAYS, Export.NO)
+                    ForwardOrigins.TABLE, Writer.CLUSTER, Way.NONE, Removal.WITH_PERSON, Restore.ALWAYS, Export.NO)
             .holdingNotes();
 
     /// New ways into and out of accounts, until their users are told.

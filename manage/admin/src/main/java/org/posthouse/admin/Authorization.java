@@ -12,6 +12,7 @@ import org.posthouse.agent.ProgramSecrets;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.RestrictedRole;
+import org.posthouse.cluster.directory.AccountState;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.http.DeniedException;
@@ -154,7 +155,7 @@ public record Authorization(Caller caller, Operation operation) {
 
     /// The help desk cleans up after a break-in, and changes nothing else.
     public static void checkCleaning(Caller caller, ClusterImage image, String address) throws DeniedException {
-        if (isHelpDesk(caller) && !image.directory().isLocked(address)) {
+        if (isHelpDesk(caller) && AccountState.of(image.directory(), address) != AccountState.LOCKED) {
             throw new DeniedException("the help desk may do this only while the user is locked");
         }
     }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.posthouse.cluster.directory.AccountState;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.Removed;
 import org.posthouse.cluster.directory.DirectoryImage.User;
@@ -115,11 +116,9 @@ final class StoreNames {
     /// A mailbox as services are shown it.
     Mailbox shown(Mailbox mailbox) {
         String user = shown(mailbox.user());
-        // A removed user's grants rest until the user is restored, and a locked user's until the lock is lifted.
-        Acl acl = directory.get().removed().containsKey(mailbox.user())
-                        || directory.get().isLocked(user)
-                ? Acl.NONE
-                : teams.withMembers(user, shownAcl(mailbox));
+        Acl acl = AccountState.ofStored(directory.get(), mailbox.user()).shares()
+                ? teams.withMembers(user, shownAcl(mailbox))
+                : Acl.NONE;
         if (user.equals(mailbox.user())
                 && acl.entries().isEmpty()
                 && mailbox.acl().entries().isEmpty()) {

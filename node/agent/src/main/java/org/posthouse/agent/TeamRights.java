@@ -30,7 +30,7 @@ final class TeamRights {
         this.directory = directory;
     }
 
-    /// Rises whenever some team's members, some domain's tenant or some user's lock may have changed.
+    /// Rises whenever some team's members, some domain's tenant or some account's state may have changed.
     long version() {
         return known().version;
     }
@@ -79,7 +79,7 @@ final class TeamRights {
                     boolean unused = Stream.of(image, before.image)
                             .allMatch(each -> each.delegations().isEmpty()
                                     && each.tenants().isEmpty()
-                                    && !UserIndexes.anyLocked(each));
+                                    && !UserIndexes.anyShut(each));
                     return new Known(image, before.version + (unused ? 0 : 1), new ConcurrentHashMap<>());
                 });
     }

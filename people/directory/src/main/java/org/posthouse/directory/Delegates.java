@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.posthouse.cluster.directory.AccountState;
 import org.posthouse.cluster.directory.AddressUses;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.Delegation;
@@ -107,7 +108,7 @@ public final class Delegates {
                     .flatMap(this::grantedTo)
                     .filter(access ->
                             !access.principal().equals(user) && !Tenants.apart(image, access.principal(), user))
-                    .filter(access -> !image.isLocked(access.principal()))
+                    .filter(access -> AccountState.of(image, access.principal()).follows(true)) // users grant none
                     .forEach(access -> all.merge(access.principal(), access, Access::or));
             return Collections.unmodifiableSortedMap(all);
         }

@@ -169,15 +169,17 @@ final class Recipients {
         return add(plain);
     }
 
-    /// A forward outlasts its user's being disabled. Where it reaches nobody, the mailbox keeps the message.
+    /// An administrator's forward outlasts its user's being disabled. Where a forward reaches nobody, the mailbox keeps
+    /// the message.
     private boolean user(User user) {
         Forward forward = ForwardPolicy.inForce(image, user.address()).orElse(null);
         boolean forwarded = forward != null && forward(forward);
-        if (user.takesMail() && (!forwarded || forward.keepCopy())) {
+        boolean takes = user.takesMail() || ForwardPolicy.keepsMail(image, user.address());
+        if (takes && (!forwarded || forward.keepCopy())) {
             users.put(user.address(), user);
         }
-        disabled |= !user.takesMail();
-        return forwarded || user.takesMail();
+        disabled |= !takes;
+        return forwarded || takes;
     }
 
     private boolean forward(Forward forward) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -11,6 +12,7 @@ import org.posthouse.cluster.Capability;
 import org.posthouse.cluster.change.AddressingCommand;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.ProviderCommand;
+import org.posthouse.cluster.directory.AccountState;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.Forward;
 import org.posthouse.cluster.directory.LdapEntry;
@@ -103,6 +105,36 @@ class LdapAccountsTest extends LdapFixture {
                 .noneMatch(User::enabled)
                 .filteredOn(user -> !user.takesMail())
                 .containsExactly(user("2"));
+    }
+
+    @Test
+    void onlyAnAdministratorsForwardOutlastsAUserWhoLeaves() throws Exception {
+        var states = Map.of(
+                "disabled", AccountState.DISABLED, "deleted", AccountState.DISABLED, "shared", AccountState.SHARED);
+        for (String name : states.keySet()) {
+            account(name, 512);
+            sync();
+            forward(name, Forward.SetBy.USER);
+        }
+        change("disabled", "userAccountControl", "514");
+        change("shared", "userAccountControl", "514");
+        change("shared", "msExchRecipientTypeDetails", "4");
+        server.delete(dn("deleted"));
+        sync();
+        for (String name : states.keySet()) {
+            assertThat(AccountState.of(image(), at(name))).isEqualTo(states.get(name));
+            assertThat(recipients(name)).as(name).isEqualTo(name.equals("shared") ? List.of(at(name)) : List.of());
+        }
+        change("disabled", "userAccountControl", "512");
+        sync();
+        forward("deleted", Forward.SetBy.ADMINISTRATOR);
+        assertThat(recipients("disabled")).containsExactly("forward:" + at("disabled"));
+        assertThat(recipients("deleted")).containsExactly("forward:" + at("deleted"));
+    }
+
+    private void forward(String name, Forward.SetBy origin) throws Exception {
+        cluster.run(new AddressingCommand.SetForward(
+                new Forward(at(name), List.of("me@home.example"), false, Optional.of(origin))));
     }
 
     @Test

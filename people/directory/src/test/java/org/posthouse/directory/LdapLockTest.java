@@ -21,7 +21,9 @@ class LdapLockTest extends LdapFixture {
         assertThat(sync().changes()).isEmpty();
         assertThat(saved.applyTo(ClusterImage.EMPTY.directory(image()), 1, 0)
                         .directory()
-                        .isLocked(at("ann")))
+                        .users()
+                        .get(at("ann"))
+                        .locked())
                 .isTrue();
         cluster.run(new AddressingCommand.SetLocked(at("ann"), false));
         assertThat(user("ann").enabled()).isTrue();

@@ -76,7 +76,9 @@ enum PlantedMistake {
     /// Whoever may read an address book may change its cards.
     READER_CHANGES_CARDS("scheduling.share.GuestCards#mayWrite", _ -> true),
     /// A lock shuts logins, but no grant, forward or rule.
-    LOCK_SHUTS_ONLY_LOGINS("cluster.directory.DirectoryImage#isLocked", _ -> false),
+    LOCK_SHUTS_ONLY_LOGINS("cluster.directory.AccountState#shut", _ -> false),
+    /// A leaver's own forward counts as an administrator's.
+    LEAVER_KEEPS_FORWARD("cluster.directory.ForwardPolicy#isAdministrators", _ -> true),
     /// Notices are English, whatever their reader has chosen.
     LANGUAGE_IGNORED("cluster.directory.UserLanguages#of", _ -> ""),
     /// Every sender gets the out-of-office text for colleagues.

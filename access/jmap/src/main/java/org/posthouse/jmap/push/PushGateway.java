@@ -12,6 +12,9 @@ public interface PushGateway {
     /// Makes that key, if it is missing and all nodes know push.
     void prepare() throws IOException;
 
+    /// Whether a user's account is shut, so that its subscriptions rest.
+    boolean isShut(String user);
+
     /// Whether a [JmapCaller#credential] still logs a user in.
     boolean valid(String user, String credential);
 

@@ -145,6 +145,14 @@ public final class PushSubscriber {
         }
         Optional<String> user =
                 pusher.store.mailbox(storedAs, MailboxNames.INBOX).map(Mailbox::user);
+        if (user.filter(pusher.gateway()::isShut).isPresent()) { // The pusher keeps looking, until all have expired.
+            PushSubscription.KIND
+                    .in(pusher.store, storedAs)
+                    .remove(all.stream()
+                            .filter(each -> each.expired(pusher.clock.instant()))
+                            .map(PushSubscription::id));
+            return false;
+        }
         Map<String, Told> told = new HashMap<>();
         TOLD.in(pusher.store, storedAs).entries("").forEach(each -> told.put(each.getKey(), each.getValue()));
         pusher.store.confirm(epoch);

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.posthouse.cluster.directory.AccountState;
 import org.posthouse.delivery.Answer;
 import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapCaller;
@@ -47,7 +48,7 @@ final class ScheduledRun {
 
     private static final Duration RETRIED_FOR = Duration.ofHours(4);
     private static final Duration PAUSE_MIN = Duration.ofSeconds(2);
-    private static final Duration PAUSE_WHILE_LOCKED = Duration.ofMinutes(1);
+    private static final Duration PAUSE_WHILE_SHUT = Duration.ofMinutes(1);
     private static final Answer OFFLINE = new Answer(451, "4.3.2", "SMTP is offline");
     private static final String REMOVED = "The message was removed from the server.";
     private static final Set<String> WITHDRAWN_TO = Set.of("trash", "drafts", "junk");
@@ -86,26 +87,26 @@ final class ScheduledRun {
             }
         }
         long next = sends.all().mapToLong(ScheduledSend::dueMillis).min().orElse(Long.MAX_VALUE);
-        return mail.sending.profiles().apply(user).locked()
-                ? Math.max(next, mail.clock.millis() + PAUSE_WHILE_LOCKED.toMillis())
+        return mail.sending.profiles().apply(user).state().shut()
+                ? Math.max(next, mail.clock.millis() + PAUSE_WHILE_SHUT.toMillis())
                 : next;
     }
 
-    @SuppressWarnings("ReferenceEquality")
-    // Justification: a disabled user without a name has an equal profile.
     private void advance(ScheduledSend send) throws IOException {
-        Sending.Profile profile = mail.sending.profiles().apply(user);
-        if (profile == Sending.Profile.NONE) {
-            finish(send, "canceled"); // the user was removed
+        AccountState state = mail.sending.profiles().apply(user).state();
+        if (state == AccountState.NONE) {
+            finish(send, "canceled");
+        } else if (state == AccountState.REMOVED) {
+            LOG.debug("{}: {} waits until {} is restored", server, send.deliveryId(), user);
         } else if (!send.failure().isEmpty()) {
             report(send);
         } else if (send.claim() != null) {
             resume(send);
         } else if (isWithdrawn(send)) {
             finish(send, "canceled");
-        } else if (profile.locked()) {
-            LOG.debug("{}: {} waits while {} is locked", server, send.deliveryId(), user);
-        } else if (!profile.enabled()) {
+        } else if (state.shut()) {
+            LOG.debug("{}: {} waits while {} is {}", server, send.deliveryId(), user, state.word());
+        } else if (state == AccountState.TEAM) {
             fail(send, "Your account was disabled.");
         } else {
             attempt(send);

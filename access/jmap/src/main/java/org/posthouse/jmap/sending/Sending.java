@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.posthouse.cluster.directory.AccountState;
 import org.posthouse.jmap.protocol.SetError;
 import org.posthouse.smtp.Submitter;
 
@@ -20,18 +21,11 @@ public record Sending(
     ///
     /// @param formerly the user's addresses before renames, oldest first
     /// @param delegated the names that go with the addresses that the user has as a delegate, by address
-    /// @param enabled whether the user may log in
-    /// @param locked whether scheduled mail waits: the user is locked, or the tenant suspended
     /// @param languages of notices to the user, best first
     public record Profile(
-            String name,
-            List<String> formerly,
-            Map<String, String> delegated,
-            boolean enabled,
-            boolean locked,
-            String languages) {
+            String name, List<String> formerly, Map<String, String> delegated, AccountState state, String languages) {
         /// The profile of somebody whom the directory does not know.
-        public static final Profile NONE = new Profile("", List.of(), Map.of(), false, false, "");
+        public static final Profile NONE = new Profile("", List.of(), Map.of(), AccountState.NONE, "");
     }
 
     /// Sends for users who have no display names.

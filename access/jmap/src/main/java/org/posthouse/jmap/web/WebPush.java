@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.posthouse.cluster.Capability;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.directory.AccountState;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.dns.MailDns;
 import org.posthouse.dns.OwnNetwork;
@@ -75,6 +76,11 @@ final class WebPush implements PushGateway {
                 throw new IOException("cannot create the VAPID key: " + e.getMessage(), e);
             }
         }
+    }
+
+    @Override
+    public boolean isShut(String user) {
+        return AccountState.of(image.get().directory(), user).shut();
     }
 
     @Override

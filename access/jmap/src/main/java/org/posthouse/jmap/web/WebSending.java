@@ -1,10 +1,11 @@
 package org.posthouse.jmap.web;
 
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.posthouse.cluster.directory.AccountState;
 import org.posthouse.cluster.directory.DirectoryImage;
-import org.posthouse.cluster.directory.Tenant;
-import org.posthouse.cluster.directory.Tenants;
 import org.posthouse.cluster.directory.UserLanguages;
 import org.posthouse.feature.LocalNode;
 import org.posthouse.jmap.sending.Sending;
@@ -32,18 +33,15 @@ public final class WebSending {
     }
 
     private Sending.Profile profile(String address) {
-        DirectoryImage.User user = node.image().directory().users().get(address);
+        DirectoryImage directory = node.image().directory();
+        DirectoryImage.User user = directory.users().get(address);
         return user == null
-                ? Sending.Profile.NONE
+                ? new Sending.Profile("", List.of(), Map.of(), AccountState.ofStored(directory, address), "")
                 : new Sending.Profile(
                         user.displayName(),
                         user.formerly(),
                         addresses.delegated(address),
-                        user.enabled(),
-                        user.locked()
-                                || Tenants.of(node.image().directory(), address)
-                                        .flatMap(Tenant::suspended)
-                                        .isPresent(),
+                        AccountState.of(directory, user),
                         UserLanguages.of(node.image(), address));
     }
 }

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.calendars.format.EventTimes;
+import org.posthouse.cluster.change.Command;
 import org.posthouse.directory.AppPassword;
 import org.posthouse.directory.RandomSecrets;
 import org.posthouse.dns.DnsClient;
@@ -296,6 +297,20 @@ class PushSubscriptionTest {
         deliver();
         awaitNoSubscription();
         assertThat(pushes).isEmpty();
+    }
+
+    @Test
+    void aSubscriptionRestsWhileItsAccountIsShut() throws IOException, InterruptedException {
+        String password = RandomSecrets.typable();
+        WEB.cluster.run(AppPassword.add(WEB.cluster.image(), WEB.cluster.user(client.user()), "phone", password, 0));
+        String id = verified(client.only("Authorization", "Bearer " + password));
+        WEB.cluster.run(new Command.SetEnabled(client.user(), false, true));
+        deliver();
+        assertThat(pushes.poll(2, TimeUnit.SECONDS)).isNull();
+        WEB.cluster.run(new Command.SetEnabled(client.user(), true, false));
+        assertThat(nextChange().toString()).contains("Email");
+        assertThat(call(client.password(password), "get", "").findValuesAsText("id"))
+                .containsExactly(id);
     }
 
     @Test

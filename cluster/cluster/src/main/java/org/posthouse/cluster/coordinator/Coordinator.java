@@ -28,6 +28,7 @@ import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.directory.AliasDecisions;
 import org.posthouse.cluster.directory.DirectoryDecisions;
+import org.posthouse.cluster.directory.ForwardOrigins;
 import org.posthouse.cluster.directory.TenantUse;
 import org.posthouse.cluster.directory.Tenures;
 import org.posthouse.cluster.heartbeat.Facts;
@@ -48,7 +49,9 @@ public final class Coordinator {
                 ? image.directory(image.directory().users(Collections.emptySortedMap()))
                 : image;
         Decision plain = names.created(decideAtAnyLevel(names.named(input), names.named(command), now));
-        Decision decision = command instanceof Command.Request ? plain : Tenures.noted(image, plain, now);
+        Decision decision = command instanceof Command.Request
+                ? plain
+                : ForwardOrigins.adopting(image, Tenures.noted(image, plain, now));
         int needed =
                 decision.events().stream().mapToInt(Event::needsLevel).max().orElse(1);
         Optional<String> taken = PublicAddresses.refusal(image, decision.events())

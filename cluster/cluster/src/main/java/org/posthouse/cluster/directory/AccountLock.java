@@ -9,7 +9,7 @@ import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 
 /// Closes every way into and out of an account, and changes nothing that the user has stored. A locked user is never
-/// [User#enabled], which shuts all logins; grants, forwards and rules each ask [DirectoryImage#isLocked].
+/// [User#enabled], which shuts all logins; grants, forwards and rules each ask [AccountState].
 ///
 /// @param since milliseconds since 1970
 /// @param enabled whether the user may log in once it is lifted; `user enable`, LDAP and tenants change only this

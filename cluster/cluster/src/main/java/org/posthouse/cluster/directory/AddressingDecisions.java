@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.posthouse.cluster.Capability;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.AddressingCommand;
 import org.posthouse.cluster.change.AddressingEvent;
@@ -40,13 +41,16 @@ public final class AddressingDecisions {
             return Decision.refused(
                     "a forward must have 1 to " + TARGETS_MAX + " other addresses, not " + targets.size());
         }
+        Forward forward =
+                given.to(targets, keepCopy).with(given.setBy().filter(_ -> image.has(Capability.FORWARD_ORIGINS)));
         return unknown(image, address, targets)
                 .or(() -> ForwardPolicy.newlyForbidden(image.directory(), address, targets)
                         .map(target -> Decision.refused(ForwardPolicy.refusal(address, target))))
                 .orElseGet(() -> Decision.decided(
-                        new AddressingEvent.ForwardPut(new Forward(address, targets, keepCopy)),
+                        new AddressingEvent.ForwardPut(forward),
                         "mail for " + address + " goes on to " + String.join(", ", targets)
-                                + (keepCopy ? "; a copy is kept" : "; no copy is kept")));
+                                + (keepCopy ? "; a copy is kept" : "; no copy is kept")
+                                + ForwardPolicy.remark(image.directory(), forward)));
     }
 
     private static boolean forwardedByLdap(ClusterImage image, String address) {

@@ -57,12 +57,25 @@ public final class DelegationDecisions {
         if (user.team()) {
             return Decision.refused(user.address() + " is a team mailbox already");
         }
-        return begin(
+        // A team mailbox is not shut, so a leaver's own forward would start again.
+        DirectoryImage directory = image.directory();
+        Optional<Forward> own = Optional.ofNullable(directory.forwards().get(user.address()))
+                .filter(forward -> ForwardPolicy.isOwnAndStopped(directory, forward));
+        Decision begun = begin(
                 image,
                 user.withTeam(true).signedOutAfter(image),
                 command.members(),
                 command.membersSend(),
-                user.address() + " is a team mailbox now, without a password or logins");
+                user.address() + " is a team mailbox now, without a password or logins"
+                        + own.map(forward -> "; the stopped forward to " + String.join(", ", forward.targets())
+                                        + " is removed")
+                                .orElse(""));
+        if (own.isEmpty() || !begun.reply().accepted()) {
+            return begun;
+        }
+        List<Event> events = new ArrayList<>(begun.events());
+        events.add(new AddressingEvent.ForwardRemoved(user.address()));
+        return new Decision(List.copyOf(events), begun.reply());
     }
 
     private static Decision begin(ClusterImage image, User mailbox, List<String> members, SendRight send, String done) {

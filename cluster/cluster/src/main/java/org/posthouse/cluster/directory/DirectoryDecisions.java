@@ -204,7 +204,12 @@ public final class DirectoryDecisions {
                     ? noLogins(known.address())
                     : change(image, known.address(), user -> user.enabled(true).receiveOnly(true), "mail is accepted");
         }
-        String disabled = command.acceptMail() ? "logins disabled, mail is accepted" : "disabled";
+        String disabled = (command.acceptMail() ? "logins disabled, mail is accepted" : "disabled")
+                + Optional.ofNullable(image.directory().forwards().get(canonical(command.address())))
+                        .filter(forward -> !known.team() && !ForwardPolicy.isAdministrators(image.directory(), forward))
+                        .map(forward -> "; the forward to " + String.join(", ", forward.targets()) + " is stopped"
+                                + (forward.setBy().isEmpty() ? ", and its mail stays in the mailbox" : ""))
+                        .orElse("");
         boolean barred = ldap(image, command.address())
                 .filter(account -> !account.state().admits())
                 .isPresent();

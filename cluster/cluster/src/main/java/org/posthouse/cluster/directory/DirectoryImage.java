@@ -448,11 +448,6 @@ public record DirectoryImage(
         return users.containsKey(address) || aliases.containsKey(address) || lists.containsKey(address);
     }
 
-    public boolean isLocked(String address) {
-        User user = users.get(address);
-        return user != null && user.locked();
-    }
-
     public boolean isTeam(String address) {
         return users.containsKey(address) && users.get(address).team();
     }

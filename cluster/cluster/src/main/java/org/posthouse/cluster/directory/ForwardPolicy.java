@@ -35,7 +35,7 @@ public final class ForwardPolicy {
     /// Returns the part of a user's forward that is followed. If a target is left out, the mailbox keeps a copy.
     public static Optional<Forward> inForce(DirectoryImage directory, String user) {
         Forward set = directory.forwards().get(user);
-        if (set == null || directory.isLocked(user)) {
+        if (set == null || isStopped(directory, set)) {
             return Optional.empty();
         }
         List<String> allowed = set.targets().stream()
@@ -43,10 +43,40 @@ public final class ForwardPolicy {
                 .toList();
         return allowed.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Forward(
-                        user,
+                : Optional.of(set.to(
                         allowed,
                         set.keepCopy() || allowed.size() < set.targets().size()));
+    }
+
+    /// Whether the state of its account stops a forward. One of unknown origin counts as the user's own.
+    public static boolean isStopped(DirectoryImage directory, Forward forward) {
+        return !AccountState.of(directory, forward.address()).follows(isAdministrators(directory, forward));
+    }
+
+    /// Whether it is stopped, and not known to be an administrator's.
+    public static boolean isOwnAndStopped(DirectoryImage directory, Forward forward) {
+        return !isAdministrators(directory, forward) && isStopped(directory, forward);
+    }
+
+    static boolean isAdministrators(DirectoryImage directory, Forward forward) {
+        DirectoryImage.User user = directory.users().get(forward.address());
+        return forward.setBy().equals(Optional.of(Forward.SetBy.ADMINISTRATOR))
+                || (user != null && !user.ldapForward().isEmpty());
+    }
+
+    /// Whether a mailbox takes mail, even if it is disabled, because it has a stopped forward that an administrator may
+    /// have set and may rely on.
+    public static boolean keepsMail(DirectoryImage directory, String user) {
+        Forward set = directory.forwards().get(user);
+        return set != null && set.setBy().isEmpty() && isOwnAndStopped(directory, set);
+    }
+
+    /// Returns what to add to the answer of a command that leaves a forward stopped; else `""`.
+    static String remark(DirectoryImage directory, Forward forward) {
+        return isStopped(directory, forward)
+                ? "; the forward is stopped while the user is "
+                        + AccountState.of(directory, forward.address()).word()
+                : "";
     }
 
     /// Returns a forbidden target that a forward would gain. Those that it has may stay while others are removed.

@@ -170,7 +170,7 @@ public record Renames(Map<String, String> addresses) {
     }
 
     private Forward now(Forward was) {
-        return new Forward(now(was.address()), now(was.targets()), was.keepCopy());
+        return new Forward(now(was.address()), now(was.targets()), was.keepCopy(), was.setBy());
     }
 
     private Alias now(Alias was) {

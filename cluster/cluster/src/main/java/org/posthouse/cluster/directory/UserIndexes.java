@@ -23,7 +23,8 @@ public final class UserIndexes {
     private static final TermIndex<User> STORED_NAMES = new TermIndex<>((address, user) ->
             addressIn(user.storedAs()).equals(address) ? Stream.empty() : Stream.of(user.storedAs()));
 
-    private static final Derivation<User, Long> LOCKED = Derivation.sum((_, user) -> user.locked() ? 1 : 0);
+    private static final Derivation<User, Long> BARRED =
+            Derivation.sum((_, user) -> user.locked() || !(user.enabled() || user.team()) ? 1 : 0);
     private static final Derivation<User, Long> IMPORTED =
             Derivation.sum((_, user) -> user.enabledButForLock() && user.hasImportedHash() ? 1 : 0);
 
@@ -72,8 +73,9 @@ public final class UserIndexes {
         return new ServerCounts().of(directory.users());
     }
 
-    public static boolean anyLocked(DirectoryImage directory) {
-        return LOCKED.of(directory.users()) > 0;
+    /// Whether some account is [AccountState#shut] by itself, and not only by its tenant.
+    public static boolean anyShut(DirectoryImage directory) {
+        return BARRED.of(directory.users()) > 0 || !directory.removed().isEmpty();
     }
 
     /// Whether a user who is not disabled still has another server's password hash.

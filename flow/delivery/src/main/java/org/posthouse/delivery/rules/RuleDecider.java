@@ -139,8 +139,8 @@ final class RuleDecider {
         if (head.attributes().has(DeliveryHead.FORWARDED)) {
             return scripts;
         }
-        // An intruder's rules may also discard or hide mail, so none of a locked user's run.
-        if (active.isPresent() && !recipient.image().directory().isLocked(recipient.user())) {
+        // An intruder's or a leaver's rules may also discard or hide mail, so none of them run.
+        if (active.filter(recipient::mayRun).isPresent()) {
             recipient
                     .rules()
                     .scripts

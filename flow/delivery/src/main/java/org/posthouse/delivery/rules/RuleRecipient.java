@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.posthouse.calendars.UserCollections;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.directory.AccountState;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.LegalHolds;
 import org.posthouse.delivery.DeliveryHead;
@@ -218,10 +219,17 @@ record RuleRecipient(
                 .isPresent();
     }
 
+    /// Whether the state of the account lets one of its scripts run.
+    boolean mayRun(String scriptId) {
+        AccountState state = AccountState.of(image.directory(), user);
+        return !state.shut() || state.follows(SieveScripts.of(store, user).isAdministrators(scriptId));
+    }
+
     @Override
     public Optional<SieveScript> script(String name, boolean global) throws SieveException {
         if (!global) {
-            Optional<SieveScripts.Script> own = SieveScripts.of(store, user).named(name);
+            Optional<SieveScripts.Script> own =
+                    SieveScripts.of(store, user).named(name).filter(script -> mayRun(script.id()));
             return own.isEmpty()
                     ? Optional.empty()
                     : rules.scripts.ofUser(store, user, own.get().id());

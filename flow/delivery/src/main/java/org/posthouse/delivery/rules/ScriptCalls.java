@@ -82,17 +82,22 @@ public record ScriptCalls(LocalNode node) implements Feature {
 
     private Reply answer(OwnerCalls.Owned owned, Request request) throws IOException {
         String user = owned.image().directory().currentAddress(request.user);
+        Optional<Actor> asker = owned.asker();
+        boolean administers = asker.filter(actor -> actor.administers(user)).isPresent();
         try {
             return Actor.runAs(
-                    owned.asker(),
+                    asker,
                     () -> SieveScripts.change(
-                            owned.store(), user, owned.image().featureLevel(), all -> apply(request, all)));
+                            owned.store(),
+                            user,
+                            owned.image().featureLevel(),
+                            all -> apply(request, all, administers)));
         } catch (ScriptRefusal e) {
             throw e.forCaller();
         }
     }
 
-    private Reply apply(Request request, SieveScripts all) {
+    private Reply apply(Request request, SieveScripts all, boolean administers) {
         long now = node.clock().latest().toEpochMilli();
         byte[] given = Base64.getDecoder().decode(request.source);
         String source = "";
@@ -104,6 +109,9 @@ public record ScriptCalls(LocalNode node) implements Feature {
             case ACTIVATE -> all.activate(all.require(request.name), now);
             case DEACTIVATE -> all.deactivate(now);
             case DELETE -> all.delete(all.require(request.name), now);
+        }
+        if (administers && List.of(Verb.PUT, Verb.PUT_ACTIVE, Verb.ACTIVATE).contains(request.verb)) {
+            all.markAdministrators(all.require(request.name), now);
         }
         return new Reply(all.list(), source, all.lastError().orElse(null), null, "");
     }

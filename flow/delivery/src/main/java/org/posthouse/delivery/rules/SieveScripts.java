@@ -1,5 +1,6 @@
 package org.posthouse.delivery.rules;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -71,7 +72,16 @@ public final class SieveScripts {
     private String activeId;
     private List<Script> listed;
 
-    public record Stored(String name, int size, String digest) {}
+    /// @param byAdministrator see [#isAdministrators]
+    public record Stored(
+            String name,
+            int size,
+            String digest,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean byAdministrator) {
+        Stored(String name, int size, String digest) {
+            this(name, size, digest, false);
+        }
+    }
 
     /// @param id letters and digits; survives renames and edits, and is never reused
     /// @param size in bytes
@@ -145,6 +155,17 @@ public final class SieveScripts {
 
     public Optional<Script> active() {
         return find(activeId);
+    }
+
+    /// Whether an administrator was the last to store or activate a script. Any other change makes it the user's.
+    public boolean isAdministrators(String id) {
+        return records.find(id).filter(Stored::byAdministrator).isPresent();
+    }
+
+    void markAdministrators(Script script, long millis) {
+        if (!isAdministrators(script.id)) {
+            Script _ = write(script.id, new Stored(script.name, script.size, script.digest, true), millis);
+        }
     }
 
     /// The bytes as they were uploaded.

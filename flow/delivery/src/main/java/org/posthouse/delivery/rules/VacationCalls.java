@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.posthouse.cluster.Capability;
+import org.posthouse.cluster.directory.AccountState;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.delivery.Vacation;
@@ -50,7 +51,8 @@ public record VacationCalls(LocalNode node) implements Feature {
             Optional<String> outsideSubject,
             Optional<String> outsideText) {}
 
-    /// @param state `off`, `scheduled`, `on`, `ended`, or `suspended` while the user is locked or gets no mail
+    /// @param state `off`, `scheduled`, `on`, `ended`, or `suspended` while the [AccountState] stops it, or the
+    ///     user gets no mail
     public record Status(String address, String state, Reply reply) {}
 
     @Override
@@ -68,14 +70,20 @@ public record VacationCalls(LocalNode node) implements Feature {
         Instant now = node.clock().stamps().instant();
         switch (request.verb) {
             case SHOW -> {}
-            case SET -> set(owned.store(), user, request.reply.orElseThrow(), now);
+            case SET -> {
+                boolean administers = Actor.current()
+                        .filter(actor -> actor.administers(user.address()))
+                        .isPresent();
+                set(owned.store(), user, request.reply.orElseThrow(), administers, now);
+            }
             case OFF -> Vacation.end(owned.store(), user.address());
         }
         Vacation vacation = Vacation.of(owned.store(), user.address()).asOf(user.team());
-        return new Status(user.address(), state(user, vacation, now), reply(vacation));
+        return new Status(user.address(), state(directory, user, vacation, now), reply(vacation));
     }
 
-    private static void set(MailStore store, User user, Reply reply, Instant now) throws CallRefusedException {
+    private static void set(MailStore store, User user, Reply reply, boolean administers, Instant now)
+            throws CallRefusedException {
         requireAtMost(Vacation.SUBJECT_CHARS_MAX, "subject", List.of(reply.subject, reply.outsideSubject));
         requireAtMost(Vacation.BODY_CHARS_MAX, "text", List.of(reply.text, reply.outsideText));
         Optional<Instant> from = reply.from.map(Instant::parse);
@@ -84,7 +92,7 @@ public record VacationCalls(LocalNode node) implements Feature {
             throw new CallRefusedException(Reason.INVALID, "the last day is in the past, or before the first");
         }
         Vacation old = Vacation.of(store, user.address()).asOf(user.team());
-        if (old.enabled() && reply(old).equals(reply)) {
+        if (old.enabled() && old.byAdministrator() == administers && reply(old).equals(reply)) {
             return; // A new version would tell every sender again.
         }
         var outside = new Vacation.Outside(
@@ -93,7 +101,16 @@ public record VacationCalls(LocalNode node) implements Feature {
                 reply.outsideText);
         long version = Math.max(old.version() + 1, now.toEpochMilli());
         Vacation vacation = new Vacation(
-                version, true, from, until, reply.subject, reply.text, Optional.empty(), outside, user.team());
+                version,
+                true,
+                from,
+                until,
+                reply.subject,
+                reply.text,
+                Optional.empty(),
+                outside,
+                user.team(),
+                administers);
         Vacation.KIND.in(store, user.address()).put("", vacation);
     }
 
@@ -116,12 +133,14 @@ public record VacationCalls(LocalNode node) implements Feature {
                 vacation.outside().text());
     }
 
-    private static String state(User user, Vacation vacation, Instant now) {
+    private static String state(DirectoryImage directory, User user, Vacation vacation, Instant now) {
         if (!vacation.enabled()) {
             return "off";
         }
         if (vacation.covers(now)) {
-            return user.locked() || !user.takesMail() ? "suspended" : "on";
+            return user.takesMail() && AccountState.of(directory, user).follows(vacation.byAdministrator())
+                    ? "on"
+                    : "suspended";
         }
         return vacation.from().filter(now::isBefore).isPresent() ? "scheduled" : "ended";
     }

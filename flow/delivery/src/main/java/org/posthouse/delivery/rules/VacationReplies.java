@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.directory.AccountState;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.DirectoryImage;
-import org.posthouse.cluster.directory.Tenant;
 import org.posthouse.cluster.directory.Tenants;
 import org.posthouse.cluster.directory.UserLanguages;
 import org.posthouse.delivery.Decisions;
@@ -186,7 +186,7 @@ public final class VacationReplies implements DeliveryFeature {
         String home = Optional.ofNullable(image.users().get(user))
                 .map(DirectoryImage.User::virtualServer)
                 .orElse("");
-        boolean waits = Tenants.of(image, user).flatMap(Tenant::suspended).isPresent();
+        boolean waits = AccountState.of(image, user).holdsQueue();
         List<String> here = place instanceof RecipientPlace.Local local
                         && !waits
                         && local.virtualServer().equals(home)

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import org.posthouse.calendars.CollectionId;
 import org.posthouse.calendars.StoredCollection;
 import org.posthouse.calendars.UserCollections;
+import org.posthouse.cluster.directory.AccountState;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.index.ByteReader;
@@ -97,7 +98,9 @@ public final class CalendarLinks {
         return scheduler
                 .people()
                 .storedAs(question.owner)
-                .filter(owner -> owner.takesMail() && !owner.locked())
+                .filter(owner -> owner.takesMail()
+                        && !AccountState.of(scheduler.people().directory(), owner)
+                                .shut())
                 .map(User::virtualServer);
     }
 

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.posthouse.calendars.CollectionChange;
 import org.posthouse.calendars.CollectionId;
 import org.posthouse.calendars.UserCollections;
+import org.posthouse.cluster.directory.AccountState;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.records.RecordCodec;
@@ -53,7 +54,7 @@ public record Grants(SortedMap<String, CalendarAccess> readers, String secret) {
     /// The most that a user was granted for a collection. Delegates have only calendars.
     public static Optional<CalendarAccess> access(
             People people, UserCollections collections, User owner, CollectionId collection, User reader) {
-        if (owner.locked()) {
+        if (!AccountState.of(people.directory(), owner).shares()) {
             return Optional.empty();
         }
         if (people.teams(reader).contains(owner)) {

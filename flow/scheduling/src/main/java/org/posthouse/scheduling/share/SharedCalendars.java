@@ -16,6 +16,7 @@ import org.posthouse.calendars.CollectionChange;
 import org.posthouse.calendars.CollectionId;
 import org.posthouse.calendars.CollectionSettings;
 import org.posthouse.calendars.UserCollections;
+import org.posthouse.cluster.directory.AccountState;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.jobs.Parallel;
 import org.posthouse.mailstore.StoreException;
@@ -113,7 +114,9 @@ public final class SharedCalendars {
                 people.handOver() && people.room(owner).isEmpty()
                         ? offered.apply(CollectionId.Type.ADDRESS_BOOK)
                         : List.of(),
-                reader.filter(user -> people.handOver() && !owner.locked() && people.areColleagues(owner, user))
+                reader.filter(user -> people.handOver()
+                                && AccountState.of(people.directory(), owner).shares()
+                                && people.areColleagues(owner, user))
                         .map(_ -> Grants.of(collections, Grants.ALL).readers().get(pair.reader))
                         .orElse(null));
     }

@@ -199,7 +199,7 @@ record ImageWays(ClusterImage image, User user) {
                 what,
                 others.isEmpty()
                         ? new AddressingCommand.RemoveForward(user.address())
-                        : new AddressingCommand.SetForward(new Forward(user.address(), others, forward.keepCopy())));
+                        : new AddressingCommand.SetForward(forward.to(others, forward.keepCopy())));
     }
 
     private String lastingName(String address) {

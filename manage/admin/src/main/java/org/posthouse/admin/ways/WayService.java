@@ -91,7 +91,11 @@ public final class WayService implements Feature {
     public record RulePage(List<Rule> rules) {}
 
     /// A command of an active script that sends mail on.
-    public record Rule(String user, String target, boolean keepsCopy, String place, boolean forbidden) {}
+    ///
+    /// @param byAdministrator as [SieveScripts#isAdministrators], of the active script and the one that has the
+    // command
+    public record Rule(
+            String user, String target, boolean keepsCopy, String place, boolean forbidden, boolean byAdministrator) {}
 
     public WayService(LocalNode node, Audit audit, VersionedKind<ObjectNode> identities) {
 
@@ -231,7 +235,11 @@ public final class WayService implements Feature {
                                             target.substring(0, Math.min(target.length(), TARGET_CHARS_MAX)),
                                             notifies || exit.command().copy(),
                                             exit.place() + (notifies ? ", a notification" : ""),
-                                            exit.forbidden(owned.image().directory(), user)));
+                                            exit.forbidden(owned.image().directory(), user),
+                                            scripts.isAdministrators(exit.scriptId())
+                                                    && scripts.isAdministrators(scripts.active()
+                                                            .orElseThrow()
+                                                            .id())));
                                 });
             }
         }

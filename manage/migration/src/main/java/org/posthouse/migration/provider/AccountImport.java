@@ -13,6 +13,7 @@ import org.posthouse.calendars.files.BatchImport;
 import org.posthouse.calendars.files.ImportBatch;
 import org.posthouse.calendars.files.ItemImport;
 import org.posthouse.calendars.files.SourceCollection;
+import org.posthouse.cluster.directory.AccountState;
 import org.posthouse.delivery.rules.ScriptRefusal;
 import org.posthouse.directory.ProviderTls;
 import org.posthouse.wire.Actor;
@@ -65,7 +66,10 @@ public final class AccountImport {
 
     private void bring(AccountPart part, PartTally tally) throws IOException {
         boolean items = part == AccountPart.EVENTS || part == AccountPart.TASKS || part == AccountPart.CONTACTS;
-        if (!items && place.node().image().directory().isLocked(place.user().address())) {
+        if (!items
+                && AccountState.of(
+                                place.node().image().directory(), place.user().address())
+                        == AccountState.LOCKED) {
             throw new IOException("the user is locked");
         }
         switch (part) {

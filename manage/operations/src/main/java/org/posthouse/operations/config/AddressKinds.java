@@ -18,6 +18,7 @@ import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.Alias;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.Forward;
+import org.posthouse.cluster.directory.ForwardPolicy;
 import org.posthouse.cluster.directory.MailingList;
 import org.posthouse.operations.config.ConfigKind.Shape;
 import org.posthouse.operations.people.AliasOperations;
@@ -193,7 +194,9 @@ final class AddressKinds {
                     if (forward != null) {
                         JsonNode fields = ConfigValues.fields(
                                 entry("to", new TreeSet<>(forward.targets())), entry("keep-copy", forward.keepCopy()));
-                        found.note(user.ldapForward().isEmpty(), fields, user.address());
+                        // Applied to another cluster, a leaver's own forward would become an administrator's.
+                        boolean stopped = ForwardPolicy.isOwnAndStopped(image.directory(), forward);
+                        found.note(user.ldapForward().isEmpty() && !stopped, fields, user.address());
                     }
                 }))
                 .set(edit -> set.on(edit.name(), texts(edit.value().path("to"))).with(edit.value()))

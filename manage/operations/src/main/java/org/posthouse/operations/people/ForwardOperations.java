@@ -10,14 +10,18 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
+import org.posthouse.admin.Caller;
 import org.posthouse.admin.Restriction;
+import org.posthouse.admin.Role;
 import org.posthouse.admin.ways.WayService;
 import org.posthouse.cluster.Capability;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.AddressingCommand;
+import org.posthouse.cluster.directory.AccountState;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.Forward;
@@ -40,7 +44,7 @@ public final class ForwardOperations {
             aliases = "add",
             needs = MANAGE_PEOPLE,
             is = CHANGE,
-            help = "Set or replace a user's forward.")
+            help = "Set or replace a user's forward. Unlike the user's own, it goes on while the user is disabled.")
     public record Replace(
             @Arg(value = "--keep-copy", help = "Keep a copy in the user's mailbox.")
             boolean keepCopy,
@@ -52,8 +56,20 @@ public final class ForwardOperations {
             implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
-            return call.submitFor(image -> new AddressingCommand.SetForward(
-                    new Forward(Accounts.address(image, user), Accounts.addresses(image, targets), keepCopy)));
+            Optional<Caller> caller = call.control().caller();
+            return call.submitFor(image -> {
+                String address = Accounts.address(image, user);
+                // An administrator who leaves is a leaver like any other.
+                boolean own = caller.filter(
+                                who -> who.role() == Role.SELF || who.name().equals(address))
+                        .isPresent();
+                return new AddressingCommand.SetForward(new Forward(
+                        address,
+                        Accounts.addresses(image, targets),
+                        keepCopy,
+                        Optional.of(own ? Forward.SetBy.USER : Forward.SetBy.ADMINISTRATOR)
+                                .filter(_ -> image.has(Capability.FORWARD_ORIGINS))));
+            });
         }
     }
 
@@ -105,26 +121,25 @@ public final class ForwardOperations {
                             forward.keepCopy(),
                             "",
                             stopped(
-                                    directory,
-                                    user,
+                                    AccountState.of(directory, user),
+                                    ForwardPolicy.isStopped(directory, forward),
                                     forward.targets().stream()
                                             .anyMatch(target -> ForwardPolicy.forbids(directory, user, target))))));
             for (WayService.Rule rule : rules(call, image)) {
+                AccountState state = AccountState.of(directory, rule.user());
                 rows.add(new Row(
                         rule.user(),
                         List.of(rule.target()),
                         rule.keepsCopy(),
                         rule.place(),
-                        stopped(directory, rule.user(), rule.forbidden())));
+                        stopped(state, !state.follows(rule.byAdministrator()), rule.forbidden())));
             }
             rows.sort(Comparator.comparing(Row::address));
             return rows;
         }
 
-        private static String stopped(DirectoryImage directory, String user, boolean forbidden) {
-            return directory.isLocked(user)
-                    ? "the user is locked"
-                    : forbidden ? "the domain forbids outside addresses" : "";
+        private static String stopped(AccountState state, boolean byState, boolean forbidden) {
+            return byState ? "the user is " + state.word() : forbidden ? "the domain forbids outside addresses" : "";
         }
 
         private static List<WayService.Rule> rules(Invocation call, ClusterImage image) {

@@ -135,11 +135,13 @@ public final class TeamMailboxOperations {
         @Override
         public Done run(Invocation call) throws IOException {
             SendRight send = sendRight(team.send);
-            return Grantees.submit(
+            StoppedWays stopped = StoppedWays.of(call, address);
+            Done done = Grantees.submit(
                     call,
                     team.groups,
                     image -> new AddressingCommand.ConvertToTeamMailbox(
                             Accounts.address(image, address), Grantees.of(image, team.members, team.groups), send));
+            return stopped.closeAfter(done);
         }
     }
 

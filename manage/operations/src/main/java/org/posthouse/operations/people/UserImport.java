@@ -350,7 +350,8 @@ public final class UserImport {
             Forward old = image.directory().forwards().get(address);
             if (targets.isEmpty() && old != null) {
                 plan(new AddressingCommand.RemoveForward(address), "forward removed");
-            } else if (!targets.isEmpty() && !wanted.equals(old)) {
+            } else if (!targets.isEmpty() && (old == null || !wanted.equals(old.with(Optional.empty())))) {
+                // Its origin stays unknown: a file that was exported has users' own forwards too.
                 plan(
                         new AddressingCommand.SetForward(wanted),
                         "forward to " + String.join(", ", targets)

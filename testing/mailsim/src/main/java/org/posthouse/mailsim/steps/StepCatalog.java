@@ -63,7 +63,9 @@ public final class StepCatalog {
             4000L,
             List.of(PhoneSteps.ALL),
             5000L,
-            List.of(SnoozeSteps.ANSWERED)));
+            List.of(SnoozeSteps.ANSWERED),
+            6000L,
+            List.of(StateSteps.ALL)));
 
     public static final List<StepKind> ALL = of(Long.MAX_VALUE);
 
