@@ -309,6 +309,16 @@ class ConfigFileTest extends TenantFixture {
     }
 
     @Test
+    void aFilesHourlyLimitOfZeroNeverChangesItsMeaning() throws IOException {
+        String yaml = "users:\n  " + ANN + ":\n    hourly-limit: 0\n";
+        type("user limit " + ANN + " none");
+        assertThat(apply(yaml, "").done()).contains("Nothing to change.");
+        type("user limit " + ANN + " default");
+        assertThat(apply(yaml, "").err()).contains("0 is ambiguous");
+        assertThat(directory().hourlyLimits()).doesNotContainKey(ANN);
+    }
+
+    @Test
     void otherSpellingsAreNoDriftAndChangesAreAudited() throws IOException {
         write("first", PASSWORD + "\n");
         String yaml = """

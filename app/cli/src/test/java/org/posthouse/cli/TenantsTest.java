@@ -132,12 +132,33 @@ class TenantsTest extends TenantFixture {
     }
 
     @Test
+    void zeroNeverLiftsALimit() throws IOException {
+        String name = tenant("");
+        String one = user("one", name);
+        String reader = "reader@zebra.example";
+        addUsers(one, reader);
+        assertThat(run("user quota " + one + " 0").err()).contains("ambiguous");
+        assertThat(run("tenant limit " + name + " --quota 0GB").err()).contains("ambiguous");
+        assertThat(type("user limit " + one + " 0")).contains("no outside recipients");
+        assertThat(type("user limit " + one)).containsPattern(one + " +0");
+        assertThat(type("config export")).contains("hourly-limit: nothing");
+
+        type("out-of-office set " + one + " --text away");
+        assertThat(submit(reader, reader, one, "hello\r\nTo: " + one)).isEqualTo("accepted");
+        Wait.until("her mail", () -> inbox(one) == 1);
+        assertThat(submit(one, one, reader, "offer")).isEqualTo("accepted");
+        assertThat(type("queue list --sender " + one)).contains("held");
+        assertThat(inbox(reader)).as("neither her mail nor her reply").isZero();
+    }
+
+    @Test
     void withoutALimitOfItsOwnATenantCannotLiftTheClusters() throws IOException {
         try (Web api = web().token("--scope tenant --tenant acme")) {
-            for (int limit : List.of(0, DirectoryImage.HOURLY_LIMIT_DEFAULT + 1, DirectoryImage.HOURLY_LIMIT_DEFAULT)) {
+            int usual = DirectoryImage.HOURLY_LIMIT_DEFAULT;
+            for (Object limit : List.of("none", usual + 1, 0, usual)) {
                 assertThat(api.post("/api/user/limit", "{'address':'" + BOB + "','number':'" + limit + "'}")
                                 .status())
-                        .isEqualTo(limit == DirectoryImage.HOURLY_LIMIT_DEFAULT ? 200 : 403);
+                        .isEqualTo(List.of(0, usual).contains(limit) ? 200 : 403);
             }
         }
     }

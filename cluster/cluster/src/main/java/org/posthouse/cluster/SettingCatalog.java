@@ -136,7 +136,7 @@ public final class SettingCatalog {
             10,
             "hourly-limit",
             Integer.toString(DirectoryImage.HOURLY_LIMIT_DEFAULT),
-            text("a number, 0 for none"),
+            text("a number, 0 for no limit, or nothing"),
             "To how many outside recipients a user may send in an hour; more mail is held.");
 
     private SettingCatalog() {}

@@ -13,8 +13,10 @@ import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.directory.SendingLimit;
 import org.posthouse.cluster.directory.Tenants;
 import org.posthouse.cluster.directory.UserLanguages;
+import org.posthouse.delivery.journal.JournalRules;
 import org.posthouse.directory.Directory;
 import org.posthouse.directory.Redirect;
 import org.posthouse.mail.SystemMail;
@@ -106,6 +108,11 @@ public final class HourlyLimit {
                 : !Redirect.is(whom.user());
     }
 
+    /// Whether a recipient is outside, and the account may write to nobody there.
+    public static boolean forbids(DirectoryImage image, String account, Action.Onward whom) {
+        return image.hourlyLimit(account) == SendingLimit.NOTHING_LEAVES && leaves(image, account, whom);
+    }
+
     /// Returns empty if no limit applies to the message.
     Optional<Count> count(MailStore store, Action.Enqueue message) {
         DirectoryImage image = cluster.get().directory();
@@ -116,18 +123,20 @@ public final class HourlyLimit {
                 .or(() -> Addresses.canonical(message.sender()))
                 .orElse("");
         List<Action.Onward> outside = message.onward().stream()
-                .filter(each -> leaves(image, account, each))
+                .filter(each -> !JournalRules.isArchive(each) && leaves(image, account, each))
                 .toList();
         int limit = image.hourlyLimit(account);
         if (outside.isEmpty() || limit == 0 || account.isEmpty()) {
             return Optional.empty();
         }
-        Count own = new Count(account, counter(image, account), outside.size(), limit);
+        Count own = new Count(account, counter(image, account), outside.size(), Math.max(0, limit));
         Optional<Redirect> group = message.attributes()
                 .get(Attributes.FORWARDED_BY)
                 .flatMap(Redirect::of)
                 .filter(HourlyLimit::isGroup);
-        if (group.isEmpty() || image.hourlyLimits().containsKey(account)) {
+        if (group.isEmpty()
+                || limit == SendingLimit.NOTHING_LEAVES
+                || image.hourlyLimits().containsKey(account)) {
             return Optional.of(own);
         }
         if (Tenants.of(image, account).isPresent()) {

@@ -21,6 +21,7 @@ import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.Forward;
 import org.posthouse.cluster.directory.MailingList;
 import org.posthouse.cluster.directory.MailingList.Posting;
+import org.posthouse.cluster.directory.SendingLimit;
 import org.posthouse.cluster.directory.Tenant;
 import org.posthouse.delivery.RecipientPlace;
 import org.posthouse.delivery.intake.DeliverySteps;
@@ -163,6 +164,24 @@ class SendingLimitTest extends DirectoryFixture {
         assertThat(send(ANN, ALL)).isEqualTo(60);
         assertThat(send(ANN, EVE)).isEqualTo(61);
         assertThat(order(QueueView.Order.RELEASE, ALL)).isOne();
+    }
+
+    @Test
+    void withALimitOfNothingOnlyColleaguesGetMail() throws IOException {
+        run(new AddressingCommand.SetHourlyLimit(UNA, Optional.of(SendingLimit.NOTHING_LEAVES)));
+        run(new AddressingCommand.SetHourlyLimit(DirectoryImage.EVERY_USER, Optional.of(SendingLimit.NOTHING_LEAVES)));
+        addList(ALL, ANN, far(2));
+        addList(NEWS, BOSS, far(2));
+        assertThat(send(UNA, EVE)).isZero();
+        awaitNotice();
+        assertThat(inbox(vs1, BOSS).toString()).contains("more than 0 outside");
+        assertThat(send(UNA, NEWS)).isZero();
+        assertThat(send(ANN, ALL)).isZero();
+        assertThat(send(UNA, BOSS)).isZero();
+        assertThat(inbox(vs1, BOSS)).filteredOn(text -> text.contains("offer")).hasSize(1);
+        assertThat(send(BOSS, EVE))
+                .as("the tenant's limit replaces the default")
+                .isOne();
     }
 
     @Test

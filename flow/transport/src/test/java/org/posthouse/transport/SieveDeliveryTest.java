@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.posthouse.cluster.Capability;
 import org.posthouse.cluster.change.AddressingCommand;
+import org.posthouse.cluster.directory.SendingLimit;
 import org.posthouse.delivery.Answer;
 import org.posthouse.delivery.DeliveryIds;
 import org.posthouse.delivery.Trace;
@@ -182,6 +183,17 @@ class SieveDeliveryTest extends SieveFixture {
 
         send(EVE, large, ANN);
         assertThat(vs1.deliveries().queued(0, 10)).anyMatch(each -> each.notes().held());
+    }
+
+    @Test
+    void noReplyLeavesForAUserWhoMaySendNothing() throws IOException {
+        script(ANN, "vacation \"away\";");
+        run(new AddressingCommand.SetHourlyLimit(ANN, Optional.of(SendingLimit.NOTHING_LEAVES)));
+        receive(TEXT, ANN);
+        assertThat(server.received).isEmpty();
+        run(new AddressingCommand.SetHourlyLimit(ANN, Optional.empty()));
+        receive(TEXT, ANN);
+        assertThat(sentTo(EVE)).hasSize(1);
     }
 
     @Test

@@ -173,7 +173,7 @@ public record CommandRules(Caller caller, ClusterImage image) {
     private static Stream<Needs> lifting(ClusterImage image, AddressingCommand.SetHourlyLimit command) {
         int most = image.directory().hourlyLimit(DirectoryImage.EVERY_USER);
         return Tenants.of(image.directory(), command.address())
-                .filter(tenant -> tenant.limits().hourly() == 0 && most > 0)
+                .filter(tenant -> tenant.limits().hourly() == 0 && most != 0)
                 .flatMap(_ -> command.recipients().filter(wanted -> wanted == 0 || wanted > most))
                 .map(_ -> Needs.CLUSTER)
                 .stream();

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.posthouse.admin.ClusterView;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.directory.SendingLimit;
 
 /// How many outside recipients users may write to in an hour.
 record SendingLimitPage(ClusterView cluster) {
@@ -15,11 +16,13 @@ record SendingLimitPage(ClusterView cluster) {
 
     /// Returns a limit as `user limit` takes it; `""` for null.
     static String typed(Integer limit) {
-        return limit == null ? "" : limit == 0 ? "none" : limit.toString();
+        return limit == null ? "" : limit == 0 ? "none" : Integer.toString(Math.max(0, limit));
     }
 
     static String words(int limit) {
-        return limit == 0 ? "no limit" : Text.number(limit) + " an hour";
+        return limit == 0
+                ? "no limit"
+                : limit == SendingLimit.NOTHING_LEAVES ? "nothing leaves" : Text.number(limit) + " an hour";
     }
 
     private void show(Visit visit) {

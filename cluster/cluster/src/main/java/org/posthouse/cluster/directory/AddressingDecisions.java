@@ -164,8 +164,8 @@ public final class AddressingDecisions {
         if (!all && !image.directory().users().containsKey(command.address())) {
             return DirectoryDecisions.noUser(command.address());
         }
-        if (command.recipients().orElse(0) < 0) {
-            return Decision.refused("the limit must be 0 (none) or more recipients");
+        if (command.recipients().orElse(0) < SendingLimit.NOTHING_LEAVES) {
+            return Decision.refused("the limit must not be negative");
         }
         int ceiling = Tenants.of(image.directory(), command.address())
                 .map(tenant -> tenant.limits().hourly())
@@ -181,7 +181,11 @@ public final class AddressingDecisions {
         return Decision.decided(
                 event,
                 (all ? "users without a limit of their own" : command.address()) + " may write to "
-                        + (limit == 0 ? "any number of" : limit) + " outside recipients an hour");
+                        + switch (limit) {
+                            case SendingLimit.NOTHING_LEAVES -> "no outside recipients: such mail is held";
+                            case SendingLimit.NONE -> "any number of outside recipients an hour";
+                            default -> limit + " outside recipients an hour";
+                        });
     }
 
     /// Refuses the first address that mail could not be sent to. During a migration the old server may have any.

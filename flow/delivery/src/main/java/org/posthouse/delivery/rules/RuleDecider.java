@@ -17,6 +17,7 @@ import org.posthouse.delivery.Answer;
 import org.posthouse.delivery.DeliveryHead;
 import org.posthouse.delivery.DeliveryIds;
 import org.posthouse.delivery.Heading;
+import org.posthouse.delivery.HourlyLimit;
 import org.posthouse.delivery.Quotas;
 import org.posthouse.delivery.RecipientPlace;
 import org.posthouse.delivery.Targets;
@@ -30,6 +31,7 @@ import org.posthouse.directory.Redirect;
 import org.posthouse.folders.PublicFolders;
 import org.posthouse.mail.Rights;
 import org.posthouse.mail.SenderTags;
+import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
@@ -345,7 +347,10 @@ final class RuleDecider {
             return;
         }
         Origin origin = vacation.origin();
-        List<String> to = names(head.sender());
+        List<String> to = names(head.sender()).stream()
+                .filter(name -> !HourlyLimit.forbids(
+                        recipient.image().directory(), recipient.user(), new Action.Onward(sender, name)))
+                .toList();
         if (!to.isEmpty() && canSend(origin)) {
             String text = composer().reply(vacation);
             List<Copy> fcc = fcc(origin, vacation.fcc());

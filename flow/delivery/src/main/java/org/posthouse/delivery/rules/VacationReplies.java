@@ -182,7 +182,10 @@ public final class VacationReplies implements DeliveryFeature {
             return;
         }
         RecipientPlace place = RecipientPlace.of(Directory.resolve(image, sender));
-        List<String> names = place instanceof RecipientPlace.Outside ? List.of(sender) : place.everybody();
+        List<String> names = (place instanceof RecipientPlace.Outside ? List.of(sender) : place.everybody())
+                .stream()
+                        .filter(name -> !HourlyLimit.forbids(image, user, new Action.Onward(sender, name)))
+                        .toList();
         String home = Optional.ofNullable(image.users().get(user))
                 .map(DirectoryImage.User::virtualServer)
                 .orElse("");
@@ -191,6 +194,7 @@ public final class VacationReplies implements DeliveryFeature {
                         && !waits
                         && local.virtualServer().equals(home)
                 ? local.users().stream()
+                        .filter(names::contains)
                         .filter(name -> outgoing.refusal(home).isPresent() || !needsQueue(store, name))
                         .toList()
                 : List.of();

@@ -79,7 +79,7 @@ final class DomainKinds {
     }
 
     private static ConfigKind limit(String name, Function<Tenant.Limits, Object> value) {
-        return option("limit", name, "0")
+        return option("limit", name, name.endsWith("quota") ? "none" : "0")
                 .read(DirectoryImage::tenants, tenant -> unless(0, value.apply(tenant.limits())));
     }
 

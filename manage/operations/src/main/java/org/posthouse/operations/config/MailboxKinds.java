@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -21,6 +20,7 @@ import org.posthouse.cluster.directory.DirectoryImage.Removed;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.MovingUsers;
 import org.posthouse.cluster.directory.ScimTables;
+import org.posthouse.cluster.directory.SendingLimit;
 import org.posthouse.cluster.directory.Tenants;
 import org.posthouse.cluster.directory.UserRecords;
 import org.posthouse.directory.ImportedHash;
@@ -112,10 +112,25 @@ record MailboxKinds(String section) {
                         .read(own((_, user) -> user.profile().hidden()))
                         .resetTo(false),
                 field("hourly-limit", Shape.TEXT)
-                        .read(own((image, user) -> Objects.toString(
-                                image.directory().hourlyLimits().get(user.address()), "")))
-                        .set(edit -> limit.on(edit.name(), edit.value()))
+                        .read(own((image, user) -> hourlyLimit(image, user.address())))
+                        .set(edit -> limit.on(edit.name(), hourlyLimit(edit)))
                         .resetTo("default"));
+    }
+
+    private static String hourlyLimit(ClusterImage image, String address) {
+        Integer limit = image.directory().hourlyLimits().get(address);
+        return limit == null ? "" : SendingLimit.text(limit);
+    }
+
+    /// Files that were exported earlier have 0 for no limit, and `user limit` takes it for the opposite.
+    private static String hourlyLimit(ConfigEdit edit) {
+        if (!edit.text().matches("0+")) {
+            return edit.text();
+        }
+        if (!hourlyLimit(edit.image(), edit.name()).equals("none")) {
+            throw new IllegalArgumentException("0 is ambiguous; write none for no limit, or nothing to hold all mail");
+        }
+        return "none";
     }
 
     private static ConfigCall user(String verb) {
@@ -191,7 +206,7 @@ record MailboxKinds(String section) {
         if (section.equals(TEAMS)) {
             return ConfigCall.of(TeamMailboxOperations.class, "mailbox add")
                     .on(address)
-                    .with(QUOTA, quota)
+                    .with(QUOTA, new ByteSize(quota))
                     .with(SERVER, edit.field(SERVER));
         }
         // Without a password, as 'user import' adds one.
@@ -229,7 +244,7 @@ record MailboxKinds(String section) {
                                 new ByteSize(user.quotaBytes()),
                                 user.address())))
                 .set(edit -> quota.on(edit.name(), size(edit.text())))
-                .remove(edit -> quota.on(edit.name(), usualQuota(edit.image(), edit.name())));
+                .remove(edit -> quota.on(edit.name(), new ByteSize(usualQuota(edit.image(), edit.name()))));
     }
 
     private static long usualQuota(ClusterImage image, String address) {

@@ -304,7 +304,9 @@ public final class UserImport {
                 }
                 bareQuotas.add(row.line());
             }
-            return cell.isEmpty() ? otherwise : ByteSize.parse(cell.equalsIgnoreCase("unlimited") ? "none" : cell);
+            // Other servers export 0 for no limit.
+            boolean unlimited = cell.matches("(?i)unlimited|0[0.,]* *([KMGT]I?B?|B|bytes)?");
+            return cell.isEmpty() ? otherwise : ByteSize.parse(unlimited ? "none" : cell);
         }
 
         void aliases() {

@@ -46,6 +46,7 @@ import org.posthouse.cluster.change.UserImportCommand;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.Removed;
 import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.cluster.directory.SendingLimit;
 import org.posthouse.directory.ImportedHash;
 import org.posthouse.directory.UsageService.Figures;
 import org.posthouse.migration.ImportCalls;
@@ -235,6 +236,7 @@ public final class UserOperations {
 
     record LimitSet(@JsonValue Done done) implements LimitResult {}
 
+    /// @param byUser 0 for no limit, and -1 if nothing leaves
     record Limits(@JsonValue Map<String, Integer> byUser) implements LimitResult {}
 
     @Op(
@@ -251,7 +253,7 @@ public final class UserOperations {
 
             @Arg("ADDRESS") Optional<String> address,
 
-            @Arg(value = "NUMBER", help = "A number, 'none' or 'default'.")
+            @Arg(value = "NUMBER", help = "A number, 'none' for no limit, or 'default'. With 0 nothing leaves.")
             Optional<String> number)
             implements OperationRequest<LimitResult> {
         @Override
@@ -283,14 +285,16 @@ public final class UserOperations {
                             .rows(
                                     byUser.entrySet(),
                                     each -> List.of(
-                                            each.getKey(), each.getValue() == 0 ? "no limit" : "" + each.getValue()));
+                                            each.getKey(),
+                                            each.getValue() == 0 ? "no limit" : "" + Math.max(0, each.getValue())));
             };
         }
 
         private static Optional<Integer> recipients(String typed) {
             return switch (typed.strip().toLowerCase(Locale.ROOT)) {
                 case "default" -> Optional.empty();
-                case "none" -> Optional.of(0);
+                case "none" -> Optional.of(SendingLimit.NONE);
+                case String zero when zero.matches("0+|nothing") -> Optional.of(SendingLimit.NOTHING_LEAVES);
                 case String number when number.matches("\\d{1,9}") -> Optional.of(Integer.parseInt(number));
                 default -> throw new UsageException("a limit is a number, 'none' or 'default', not '" + typed + "'");
             };

@@ -23,6 +23,7 @@ import org.posthouse.cluster.change.PublicAddressCommand.SetPublicAddressPropert
 import org.posthouse.cluster.coordinator.Coordinator;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DomainSettings;
+import org.posthouse.cluster.directory.SendingLimit;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.transport.HostNames;
 
@@ -73,11 +74,14 @@ public final class AllSettings {
                 SettingCatalog.ADDRESS_REBALANCE,
                 image.frontEnds().rebalancing().text(),
                 value -> new SetPublicAddressProperty("rebalance", value));
-        add("", SettingCatalog.HOURLY_LIMIT, image.directory().hourlyLimit(DirectoryImage.EVERY_USER), value -> {
-            if (!value.matches("\\d{1,9}")) {
-                throw new IllegalArgumentException("the limit is a number, 0 for none, not '" + value + "'");
+        int hourly = image.directory().hourlyLimit(DirectoryImage.EVERY_USER);
+        add("", SettingCatalog.HOURLY_LIMIT, hourly == SendingLimit.NOTHING_LEAVES ? "nothing" : hourly, value -> {
+            if (!value.matches("\\d{1,9}|nothing")) {
+                throw new IllegalArgumentException(
+                        "the limit is a number, 0 for no limit, or 'nothing', not '" + value + "'");
             }
-            return new SetHourlyLimit(DirectoryImage.EVERY_USER, Optional.of(Integer.parseInt(value)));
+            int recipients = value.equals("nothing") ? SendingLimit.NOTHING_LEAVES : Integer.parseInt(value);
+            return new SetHourlyLimit(DirectoryImage.EVERY_USER, Optional.of(recipients));
         });
     }
 

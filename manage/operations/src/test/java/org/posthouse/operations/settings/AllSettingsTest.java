@@ -53,6 +53,7 @@ class AllSettingsTest {
         "free-space-min, 8 %, 8",
         "outgoing, SMTP://Relay.Example.NET.:25, relay.example.net:25",
         "hourly-limit, 0, 0",
+        "hourly-limit, nothing, nothing",
         "address-rebalance, 22-4, 22-4",
         "front-end:f1/weight, 3, 3",
         "vs1/room, stack 2, stack 2",
