@@ -158,7 +158,7 @@ class ConfigFileTest extends TenantFixture {
                         "Tenant 6",
                         "Limits 5",
                         "MailingList 5",
-                        "Forward 3",
+                        "Forward 4",
                         "Delegation 3",
                         "Connector 13",
                         "ConnectorLimits 3",

@@ -208,7 +208,8 @@ class SendingLimitTest extends DirectoryFixture {
 
     @Test
     void aSuspendedTenantsMailWaitsAndLeavesAfterwards() throws IOException {
-        run(new AddressingCommand.SetForward(new Forward(UNA, far(1, BOSS, ANN), false)));
+        run(new AddressingCommand.SetForward(
+                new Forward(UNA, far(1, BOSS, ANN), false, Optional.of(Forward.SetBy.ADMINISTRATOR))));
         addList(NEWS, BOSS, far(2));
         run(new TenantCommand.SuspendTenant("acme", true));
         enqueue(EVE, UNA);
