@@ -93,8 +93,7 @@ final class SubscribedCalendars {
         return update.value(SOURCE)
                 .flatMap(source -> source.child(dav("href")))
                 .map(href -> href.text().strip())
-                .filter(url ->
-                        url.length() <= Subscriptions.SOURCE_CHARS_MAX && url.matches("(?i)(https?|webcals?)://.+"))
+                .filter(Subscriptions::isSource)
                 .orElseThrow(() -> new DavException(
                         403,
                         cal("valid-calendar-data"),

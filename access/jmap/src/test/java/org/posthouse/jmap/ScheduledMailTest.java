@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiConsumer;
@@ -37,9 +38,11 @@ import org.posthouse.jmap.server.JmapMethods;
 import org.posthouse.jmap.server.Writing;
 import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.FolderFill;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.records.RecordLifetime;
+import org.posthouse.mailstore.records.RecordRestore;
 import org.posthouse.mailstore.records.RecordRole;
 import org.posthouse.sharing.ClusterStores;
 import org.posthouse.sharing.ServerMap;
@@ -432,18 +435,88 @@ class ScheduledMailTest extends WritingFixture {
         assertThat(notice()).startsWith("Your message may not have been sent");
     }
 
-    @Test
-    void aRestoreSendsNothing() {
-        String id = schedule();
-        String table = store.memos().tableOf(ann.address());
-        var notRestored = store.memos().read(table, "", "", 1000);
-        notRestored.keySet().removeIf(key -> RecordLifetime.of(table, key) != RecordLifetime.TRANSIENT);
-        notRestored.replaceAll((_, _) -> "");
-        fixture.execute(new Action.Remember(table, notRestored));
+    private SortedMap<String, String> records() {
+        return new TreeMap<>(store.memos().read(store.memos().tableOf(ann.address()), "", "", 1000));
+    }
 
+    /// Leaves the store as a new one is once it has the mail.
+    private void lose(String id) {
+        SortedMap<String, String> all = records();
+        all.replaceAll((_, _) -> "");
+        fixture.execute(new Action.Remember(store.memos().tableOf(ann.address()), all));
+        new Uploads(() -> now).release(store, ann.address(), id);
+        ScheduledMail.DUE.in(store).remove(ScheduledMail.DUE.in(store).keys(""));
+    }
+
+    private void restore(SortedMap<String, String> saved, String id) throws IOException {
+        String table = store.memos().tableOf(ann.address());
+        RecordRestore restore = new RecordRestore(store.memos()::get);
+        String key = ScheduledMail.SENDS.storedKey(id);
+        var revived =
+                restore.revive(ScheduledMail.SENDS, table, Map.entry(key, saved.get(key)), true, now.toEpochMilli());
+        saved.keySet().removeIf(each -> RecordLifetime.of(table, each) == RecordLifetime.TRANSIENT);
+        fixture.execute(new Action.Remember(table, restore.writes(table, saved, now.toEpochMilli())));
+        revived.forEach(fixture::execute);
+    }
+
+    @Test
+    void aRestoreKeepsWhatCannotHaveLeft() throws IOException {
+        String id = schedule();
+        var saved = records();
+        lose(id);
+
+        restore(saved, id);
+        sendDue(store, Duration.ofSeconds(1));
+        assertThat(outcome(id)).startsWith("pending: Bob has 0").endsWith("0 notices; 1 held");
+
+        sendDue();
+        assertThat(outcome(id)).isEqualTo(SENT);
+    }
+
+    @Test
+    void aRestoreSendsNothingThatMayHaveLeftAndSaysSo() throws IOException {
+        String id = schedule();
+        var saved = records();
+        lose(id);
+        now = now.plus(Duration.ofMinutes(2));
+
+        restore(saved, id);
+        sendDue();
+
+        assertThat(outcome(id)).isEqualTo(FAILED.replace("canceled", "final"));
+        assertThat(notice()).startsWith("Your message may not have been sent").contains("restored from a backup");
+    }
+
+    @Test
+    void aRestoreLeavesCanceledWhatTheStoreKnowsToBe() throws IOException {
+        String id = schedule();
+        var saved = records();
+        var _ = cancel(id);
+
+        restore(saved, id);
         sendDue();
 
         assertThat(outcome(id)).isEqualTo(UNSENT);
+    }
+
+    @Test
+    void aRestoredMessageWaitsForItsEmailAndFailsIfThatNeverComes() throws IOException {
+        String id = schedule();
+        var saved = records();
+        lose(id);
+        var _ = ann.call("Email/set", "{destroy: ['%s']}", email);
+        FolderFill fill = new FolderFill();
+        fill.revealedFrom = 2;
+        String key = FolderFill.prefix(ann.address()) + 1;
+        fixture.execute(new Action.Remember(FolderFill.TABLE, new TreeMap<>(Map.of(key, fill.encode()))));
+
+        restore(saved, id);
+        sendDue();
+        assertThat(outcome(id)).startsWith("pending: Bob has 0").endsWith("0 notices; 0 held");
+
+        fixture.execute(new Action.Remember(FolderFill.TABLE, new TreeMap<>(Map.of(key, ""))));
+        sendDue();
+        assertThat(outcome(id)).isEqualTo(UNSENT.replace("0 notices", "1 notices"));
     }
 
     @Test

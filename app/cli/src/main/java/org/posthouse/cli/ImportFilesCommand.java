@@ -10,10 +10,14 @@ import org.posthouse.cluster.ByteSize;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.mailstore.UserMail;
+import org.posthouse.migration.ImportCalls;
+import org.posthouse.migration.RecordImport;
 import org.posthouse.migration.RemoteServer;
 import org.posthouse.migration.files.FileImport;
 import org.posthouse.migration.files.FileReport;
 import org.posthouse.migration.outlook.OutlookUser;
+import org.posthouse.operations.client.ClusterControl;
+import org.posthouse.operations.client.TransferClient;
 import org.posthouse.scheduling.People;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -67,6 +71,14 @@ final class ImportFilesCommand extends MailFilesCommand {
             description = "dmy or mdy: how a CSV file of contacts writes dates, if they do not show it.")
     private Optional<TableDates.Order> dates = Optional.empty();
 
+    private RecordImport.Owner settings;
+
+    @Override
+    UserMail mail(ClusterControl control, ClusterImage image, User user) throws IOException {
+        settings = ImportCalls.settings(TransferClient.calls(control), user);
+        return super.mail(control, image, user);
+    }
+
     @Override
     FileReport copy(
             ClusterImage image, User user, UserMail mail, ImportBatch.Owner calendars, Consumer<String> progress)
@@ -78,6 +90,7 @@ final class ImportFilesCommand extends MailFilesCommand {
                 new OutlookUser(
                         user.address(), address -> people.identity(address).equals(user.address()), Optional::empty),
                 calendars,
+                settings,
                 new FileImport.Options(into, dryRun, again, keepUids, mtime, labels, dates),
                 progress);
         long used = mail.folders().stream().mapToLong(UserMail.Folder::bytes).sum() + (dryRun ? report.bytes() : 0);

@@ -12,10 +12,12 @@ import java.util.stream.Stream;
 import org.posthouse.cluster.directory.AccountState;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.records.RecordArrival;
 import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.RecordLifetime;
 import org.posthouse.mailstore.records.RecordRole;
+import org.posthouse.mailstore.records.RecordTransfer;
 
 /// What a user, or a member of a team mailbox, has set for [VacationReplies].
 ///
@@ -35,11 +37,12 @@ public record Vacation(
         boolean ofTeam,
         boolean byAdministrator) {
     /// One record, under the empty key.
-    public static final RecordKind<Vacation> KIND = RecordKind.ofUser(
-            "vacation",
-            new RecordCodec<>(Vacation::memo, Vacation::parse),
-            RecordLifetime.PERMANENT,
-            new RecordRole.SpecialWay<>("out-of-office reply"));
+    public static final RecordKind<Vacation> KIND = RecordKind.<Vacation>ofUser(
+                    "vacation",
+                    new RecordCodec<>(Vacation::memo, Vacation::parse),
+                    RecordLifetime.PERMANENT,
+                    new RecordRole.SpecialWay<>("out-of-office reply"))
+            .transfer(new RecordTransfer.Imported<>(Vacation::take), "", "=1 =false - - =Away =Back+soon. -");
 
     public static final int SUBJECT_CHARS_MAX = 200;
     public static final int BODY_CHARS_MAX = 20_000;
@@ -144,6 +147,38 @@ public record Vacation(
         Vacation old = earlier.orElse(NONE);
         long version = of(store, user).version + 1;
         KIND.in(store, user).put("", old.with(version, old.enabled));
+    }
+
+    private static void take(RecordArrival arrival, String key, Vacation reply) {
+        RecordArrival.require(
+                fit(SUBJECT_CHARS_MAX, List.of(reply.subject, reply.outside.subject))
+                        && fit(BODY_CHARS_MAX, List.of(reply.text, reply.html, reply.outside.text)),
+                "a subject has at most " + SUBJECT_CHARS_MAX + " characters, and a text " + BODY_CHARS_MAX);
+        Instant now = arrival.clock().instant();
+        long version = KIND.in(arrival.store(), arrival.user().address())
+                .get(key)
+                .map(Vacation::version)
+                .orElse(now.toEpochMilli());
+        // A file cannot speak for an administrator.
+        var own = new Vacation(
+                version,
+                reply.enabled,
+                reply.from,
+                reply.to,
+                reply.subject,
+                reply.text,
+                reply.html,
+                reply.outside,
+                reply.ofTeam);
+        if (arrival.add(KIND, key, own, 1)
+                && reply.asOf(arrival.user().team()).enabled
+                && reply.to.map(now::isBefore).orElse(true)) {
+            arrival.note("it was imported switched on");
+        }
+    }
+
+    private static boolean fit(int charsMax, List<Optional<String>> texts) {
+        return texts.stream().allMatch(text -> text.orElse("").length() <= charsMax);
     }
 
     private static Vacation parse(String memo) {

@@ -48,6 +48,15 @@ public record ScriptExit(Kind kind, String target, String rule, boolean copy, St
         return kind + " " + target + when;
     }
 
+    /// Whether it sends mail, or files it into somebody else's folder.
+    public boolean leaves() {
+        return switch (kind) {
+            case REDIRECT, NOTIFY, VACATION -> true;
+            case FILEINTO -> Stream.of("Other Users/", "Shared/", "Public/").anyMatch(target::startsWith);
+            case INCLUDE, DISCARD, MARK, HIDE -> false;
+        };
+    }
+
     public boolean hides() {
         return kind == Kind.DISCARD || kind == Kind.MARK || kind == Kind.HIDE;
     }

@@ -5,6 +5,9 @@ import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.UserData;
 import org.posthouse.mailstore.activity.AccountChange;
 import org.posthouse.mailstore.activity.ActivityLog;
+import org.posthouse.mailstore.activity.TrackedRecord;
+import org.posthouse.mailstore.records.RecordKind;
+import org.posthouse.mailstore.records.RecordKinds;
 import org.posthouse.mailstore.records.VersionedKind;
 import org.posthouse.undo.Trail.By;
 import org.posthouse.undo.UndoReport.Tally;
@@ -44,6 +47,10 @@ final class AccountUndo {
         tree.describe(changes, conflicts);
         calendars.describe(changes, conflicts);
         rules.describe(changes, conflicts);
+        String untracked = RecordKinds.nouns(this::hasUntracked);
+        if (!untracked.isEmpty()) {
+            conflicts.add("part of the account", "not in the history, so check it yourself: " + untracked);
+        }
         account.requireHere();
         UndoReport report = new UndoReport(changes.list(), conflicts.list());
         return !order.carryOut()
@@ -52,6 +59,13 @@ final class AccountUndo {
                     carryOut(calendars, random);
                     return report;
                 });
+    }
+
+    private boolean hasUntracked(RecordKind<?> kind) {
+        String prefix = kind.storedKey("");
+        return account.store().memos().read(account.records(kind).table(), prefix, prefix, 2).entrySet().stream()
+                .anyMatch(memo ->
+                        TrackedRecord.of(memo.getKey()).isEmpty() && kind.holds(memo.getKey(), memo.getValue()));
     }
 
     /// Rules go first, so that they divert no more mail. Grants are put right before any mail returns to a folder.

@@ -26,6 +26,7 @@ import org.posthouse.link.call.Codec;
 import org.posthouse.link.call.LinkCall;
 import org.posthouse.link.call.Offer;
 import org.posthouse.link.call.RequestCodec;
+import org.posthouse.migration.files.RecordFile;
 import org.posthouse.pop3.UidlImport;
 
 /// Stores what an operator has read from files or from another server, at the owner of the user's mail. Each of these
@@ -51,6 +52,17 @@ public record ImportCalls(LocalNode node) implements Feature {
             .from(LinkServices::nodesAndFullOperators)
             .toUser(Items::user)
             .mayRepeat();
+
+    static final LinkCall<Settings, RecordImport.Result> SETTINGS = LinkCall.json(
+                    "settings-import", Settings.class, RecordImport.Result.class)
+            .from(LinkServices::nodesAndFullOperators)
+            .sinceLevel(Capability.SETTINGS_IMPORT.level())
+            .toUser(Settings::user)
+            .mayRepeat()
+            .streamed(4 * RecordFile.CHARS_MAX)
+            .within(Duration.ofMinutes(5));
+
+    record Settings(String user, RecordImport.Request request) {}
 
     public record Scripts(String user, OldScripts scripts, boolean dryRun) {}
 
@@ -105,9 +117,29 @@ public record ImportCalls(LocalNode node) implements Feature {
         };
     }
 
+    /// Returns the way to store a user's imported settings.
+    public static RecordImport.Owner settings(Calls calls, User user) {
+        return request -> {
+            User now = calls.image().directory().users().get(user.address());
+            if (now == null || !now.storedAs().equals(user.storedAs())) {
+                throw new IOException("the user no longer exists");
+            }
+            return calls.call(SETTINGS, new Settings(user.address(), request));
+        };
+    }
+
     @Override
     public List<Offer> calls() {
         return List.of(
+                OwnerCalls.answer(
+                        node,
+                        SETTINGS,
+                        (owned, asked) -> RecordImport.run(
+                                owned.image(),
+                                owned.store(),
+                                user(owned, asked.user),
+                                asked.request,
+                                node.clock().stamps())),
                 OwnerCalls.answer(
                         node,
                         SCRIPTS,

@@ -60,6 +60,12 @@ public final class ResultDraft {
                 Locale.ROOT, "%,d message%s (%s)", messages(), messages() == 1 ? "" : "s", BackupResult.size(bytes()));
     }
 
+    synchronized void noteOnce(String text) {
+        if (!notes.contains(text)) {
+            notes.add(text);
+        }
+    }
+
     synchronized void problem(String text) {
         LOG.warn("{}", LogText.escaped(text));
         if (problems.size() <= PROBLEMS_MAX) {

@@ -3,6 +3,7 @@ package org.posthouse.backup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -32,8 +34,11 @@ import org.posthouse.mailstore.StoreSnapshot;
 import org.posthouse.mailstore.ThreadIds;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.mailstore.apply.ArticleNumbers;
+import org.posthouse.mailstore.records.RecordKind;
+import org.posthouse.mailstore.records.RecordKinds;
 import org.posthouse.mailstore.records.RecordLifetime;
 import org.posthouse.mailstore.records.RecordRestore;
+import org.posthouse.mailstore.records.RecordRole;
 
 /// Restores a virtual server: its accounts, and in their own place also quarantine, memos and the queue.
 final class ServerRestore {
@@ -301,6 +306,7 @@ final class ServerRestore {
                     continue;
                 }
                 SortedMap<String, String> memos = texts(page);
+                List<Action.Remember> revived = ways(restore, table, memos);
                 memos.keySet().removeIf(key -> !lifetimes.contains(RecordLifetime.of(table, key)));
                 if (inUse) {
                     restore.dropEnded(table, memos);
@@ -312,13 +318,57 @@ final class ServerRestore {
                 if (table.equals(previous)) { // The states of its kinds must rise.
                     commits.await();
                 }
-                if (!writes.memos().isEmpty()) {
-                    commits.start(() -> store.execute(writes));
+                if (!writes.memos().isEmpty() || !revived.isEmpty()) {
+                    commits.start(() -> write(writes, revived));
                 }
                 previous = table;
             }
             commits.await();
         }
+    }
+
+    private void write(Action.Remember records, List<Action.Remember> revived) throws IOException {
+        if (!records.memos().isEmpty()) {
+            store.execute(records);
+        }
+        for (Action.Remember each : revived) {
+            store.execute(each);
+        }
+    }
+
+    /// Returns the writes for the saved ways that come back, and tells of those that a new cluster will not have.
+    private List<Action.Remember> ways(RecordRestore restore, String table, Map<String, String> memos)
+            throws IOException {
+        List<Action.Remember> writes = new ArrayList<>();
+        long millis = reader.runtime.clock().latest().toEpochMilli();
+        for (var memo : Memos.isUserTable(table) ? memos.entrySet() : Set.<Map.Entry<String, String>>of()) {
+            Optional<RecordKind<?>> kind = RecordKinds.of(memo.getKey());
+            if (kind.isPresent() && kind.get().role() instanceof RecordRole.Way) {
+                List<Action.Remember> revived = restore.revive(kind.get(), table, memo, inUse, millis);
+                writes.addAll(revived);
+                if (!revived.isEmpty()) {
+                    report.noteOnce("Restored: " + kind.get().noun() + ". What fell due since the backup is not"
+                            + " repeated, and its user is told.");
+                } else if (!inUse && kind.get().revival().isEmpty()) {
+                    report.noteOnce("Not restored, since it may have been closed after the backup: each "
+                            + kind.get().noun() + " of 'posthouse user ways'.");
+                }
+            }
+        }
+        return writes;
+    }
+
+    /// Names what a user's saved records hold, for a restore that takes only the mail.
+    SortedSet<String> nounsOf(String user) throws IOException {
+        SortedSet<String> nouns = new TreeSet<>();
+        for (Point.Memos page : saved.memos()) {
+            if (page.page().table().equals(Memos.userTable(user))) {
+                texts(page).forEach((key, text) -> RecordKinds.of(key)
+                        .filter(kind -> !nouns.contains(kind.noun()) && kind.holds(key, text))
+                        .ifPresent(kind -> nouns.add(kind.noun())));
+            }
+        }
+        return nouns;
     }
 
     private SortedMap<String, String> texts(Point.Memos page) throws IOException {

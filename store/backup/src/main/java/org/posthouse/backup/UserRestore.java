@@ -217,6 +217,13 @@ final class UserRestore {
         } else {
             restore.folders(chosen.account, folders, route, false);
         }
+        if (request.folder().isEmpty() && !route.from().equals(route.to())) {
+            Set<String> left = job.serverRestore(chosen.point.servers().get(chosen.from), to.group, chosen.point)
+                    .nounsOf(route.from());
+            if (!left.isEmpty()) {
+                report.noteOnce("Another user gets only the mail. Not restored: " + String.join("; ", left) + ".");
+            }
+        }
         job.warnOfQuotas(to.group, Set.of(to.storedAs), route.below());
         return route.below();
     }

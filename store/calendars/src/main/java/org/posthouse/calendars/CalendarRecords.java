@@ -10,26 +10,38 @@ import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.RecordLifetime;
 import org.posthouse.mailstore.records.RecordRole;
+import org.posthouse.mailstore.records.RecordTransfer;
 import org.posthouse.mailstore.records.VersionedKind;
 
 /// The stored format. Collections and items are permanent. All else is derived from them, or is about requests under
 /// way, and is not restored.
 public final class CalendarRecords {
+    private static final String NOUN = "calendars and contacts";
+
+    private static final RecordRole.Inheritance INHERITANCE = (store, removed, heir, clock) -> CollectionHandOver.copy(
+            UserCollections.openStored(store, removed.storedAs(), clock),
+            UserCollections.openStored(store, heir, clock),
+            removed.address());
+
     /// By [CollectionId#key]. A default collection has none until it is changed.
     public static final RecordKind<CollectionSettings> COLLECTIONS = RecordKind.<CollectionSettings>ofUser(
                     "dav/collection/",
                     RecordCodec.json(CollectionSettings.class),
                     RecordLifetime.PERMANENT,
-                    new RecordRole.Content<>("calendars and contacts"))
-            .limit(UserCollections.SETTINGS_CHARS_MAX);
+                    new RecordRole.Content<>(NOUN, INHERITANCE))
+            .limit(UserCollections.SETTINGS_CHARS_MAX)
+            .transfer(new RecordTransfer.OwnFiles<>(), "a/friends/", "{\"components\":[\"VCARD\"],\"properties\":{}}");
 
     /// By the collection's key and the item's name.
-    public static final VersionedKind<StoredItem> ITEMS = new VersionedKind<>(
-            "dav-item/",
-            StoredItem.class,
-            UserCollections.ITEMS_MAX,
-            2 * StoredItem.BYTES_MAX,
-            new RecordRole.Content<>("calendars and contacts"));
+    public static final VersionedKind<StoredItem> ITEMS = new VersionedKind<StoredItem>(
+                    "dav-item/",
+                    StoredItem.class,
+                    UserCollections.ITEMS_MAX,
+                    2 * StoredItem.BYTES_MAX,
+                    new RecordRole.Content<>(NOUN, INHERITANCE))
+            .transfer(new RecordTransfer.OwnFiles<>(), "a/friends/bo.vcf", """
+        {"uid":"bo","summary":{"component":"VCARD","etag":"1","bytes":62,"modifiedSeconds":1,"start":0,"end":0},\
+        "text":"BEGIN:VCARD\\r\\nVERSION:3.0\\r\\nUID:bo\\r\\nFN:Bo\\r\\nN:;Bo;;;\\r\\nEND:VCARD\\r\\n"}""");
 
     /// Under the empty key.
     static final RecordKind<Totals> TOTALS = derived("index/totals", RecordCodec.json(Totals.class));

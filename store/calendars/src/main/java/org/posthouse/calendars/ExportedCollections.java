@@ -12,12 +12,6 @@ public record ExportedCollections(UserMail mail) {
         void read(StoredItem item) throws IOException;
     }
 
-    /// Whether a stored key is that of an item or a collection.
-    public static boolean covers(String storedKey) {
-        return storedKey.startsWith(CalendarRecords.ITEMS.storedKey(""))
-                || storedKey.startsWith(CalendarRecords.COLLECTIONS.storedKey(""));
-    }
-
     /// The default ones first.
     public Map<CollectionId, CollectionSettings> all() throws IOException {
         Map<CollectionId, CollectionSettings> all = new LinkedHashMap<>();

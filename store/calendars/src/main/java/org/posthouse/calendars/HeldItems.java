@@ -15,16 +15,21 @@ import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.RecordLifetime;
 import org.posthouse.mailstore.records.RecordRole;
+import org.posthouse.mailstore.records.RecordTransfer;
 import org.posthouse.mailstore.records.Records;
 
 /// The versions that a legal hold preserves. They are records of the account of [HeldMail], so they move, are backed
 /// up and end with its mail. A version is written before the change that loses it, and a repeat has the same key.
 public final class HeldItems {
-    static final RecordKind<LostItem> VERSIONS = RecordKind.ofUser(
-            "dav/held/version/",
-            RecordCodec.json(LostItem.class),
-            RecordLifetime.PERMANENT,
-            new RecordRole.Protection<>("events and contacts under a legal hold"));
+    static final RecordKind<LostItem> VERSIONS = RecordKind.<LostItem>ofUser(
+                    "dav/held/version/",
+                    RecordCodec.json(LostItem.class),
+                    RecordLifetime.PERMANENT,
+                    new RecordRole.Protection<>("events and contacts under a legal hold"))
+            .transfer(
+                    new RecordTransfer.Stays<>("'export --held' writes them as files"),
+                    "c/default/a.ics",
+                    "{\"folder\":\"Calendars/Calendar\",\"name\":\"a.ics\",\"seconds\":1}");
 
     /// By the same keys, so that adding them up reads no text.
     static final RecordKind<Long> SIZES =
@@ -78,11 +83,6 @@ public final class HeldItems {
                 .mapToLong(size -> size)
                 .summaryStatistics();
         return new Usage(sizes.getCount(), sizes.getSum());
-    }
-
-    /// Whether a stored key is one of theirs.
-    public static boolean covers(String storedKey) {
-        return storedKey.startsWith(VERSIONS.storedKey("")) || storedKey.startsWith(SIZES.storedKey(""));
     }
 
     /// Reads them from any process.

@@ -15,10 +15,13 @@ import java.util.stream.Collectors;
 import org.posthouse.calendars.Subscription.Copy;
 import org.posthouse.calendars.Subscription.State;
 import org.posthouse.calendars.Subscription.Validators;
+import org.posthouse.calendars.files.SourceCollection;
+import org.posthouse.mailstore.records.RecordArrival;
 import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.RecordLifetime;
 import org.posthouse.mailstore.records.RecordRole;
+import org.posthouse.mailstore.records.RecordTransfer;
 
 /// A user's subscriptions to published calendars. They are kept apart from the user's own calendars, so their events
 /// take no part in scheduling, free/busy, reminders, the quota or holds. A backup has the address, but not the copy.
@@ -41,7 +44,9 @@ public record Subscriptions(UserCollections owner) {
                     RecordCodec.json(Stored.class),
                     RecordLifetime.PERMANENT,
                     new RecordRole.Choice<>("calendar subscriptions"))
-            .limit(UserCollections.SETTINGS_CHARS_MAX);
+            .limit(UserCollections.SETTINGS_CHARS_MAX)
+            .transfer(new RecordTransfer.Imported<>(Subscriptions::take), "holidays", """
+        {"source":"https://example.invalid/a","settings":{"components":["VEVENT"],"properties":{}}}""");
 
     private static final RecordKind<State> STATES = derived("feed/state/", RecordCodec.json(State.class));
 
@@ -56,6 +61,31 @@ public record Subscriptions(UserCollections owner) {
     record Stored(String source, CollectionSettings settings) {}
 
     record Fetches(long hour, int count) {}
+
+    /// Whether an address may be subscribed to. Where it leads is checked at each fetch.
+    public static boolean isSource(String url) {
+        return url.length() <= SOURCE_CHARS_MAX && url.matches("(?i)(https?|webcals?)://.+");
+    }
+
+    private static void take(RecordArrival arrival, String name, Stored given) {
+        RecordArrival.require(
+                given.source != null && isSource(given.source), "a subscription needs an https or webcal URL");
+        RecordArrival.require(
+                name.matches("(?!(\\.\\.?|inbox|outbox)$)[^/\\p{Cc}]{1,500}")
+                        && given.settings != null
+                        && given.settings.properties() != null,
+                "a subscription's name or properties are invalid");
+        SourceCollection.requireValid(given.settings.properties());
+        UserCollections own =
+                UserCollections.open(arrival.store(), arrival.user().address(), arrival.clock());
+        RecordArrival.require(
+                own.find(new CollectionId(CollectionId.Type.CALENDAR, name)).isEmpty(),
+                "the account has a calendar named '" + name + "'");
+        if (own.records(SUBSCRIPTIONS).all().noneMatch(each -> each.source.equals(given.source))) {
+            var settings = new CollectionSettings(List.of("VEVENT"), given.settings.properties());
+            boolean _ = arrival.add(SUBSCRIPTIONS, name, new Stored(given.source, settings), COUNT_MAX);
+        }
+    }
 
     public Optional<Subscription> find(String name) {
         return owner.records(SUBSCRIPTIONS).get(name).map(stored -> subscription(name, stored));

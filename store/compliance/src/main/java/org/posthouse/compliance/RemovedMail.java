@@ -2,8 +2,6 @@ package org.posthouse.compliance;
 
 import java.io.IOException;
 import java.time.Duration;
-import org.posthouse.calendars.CollectionHandOver;
-import org.posthouse.calendars.UserCollections;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.directory.DirectoryImage.Removed;
@@ -13,6 +11,7 @@ import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.records.RecordKinds;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,11 +39,12 @@ record RemovedMail(LocalNode node) {
                 throw new StoreException(StoreException.Kind.REFUSED, "it is on legal hold");
             }
             if (!removed.heir().isEmpty()) {
-                CollectionHandOver.copy(
-                        UserCollections.openStored(store, stored, node.clock().stamps()),
-                        UserCollections.openStored(
-                                store, removed.heir(), node.clock().stamps()),
-                        removed.user().address());
+                RecordKinds.inheritances()
+                        .forEach(each -> each.copy(
+                                store,
+                                removed.user(),
+                                removed.heir(),
+                                node.clock().stamps()));
             }
             Action<Action.Done> action = removed.heir().isEmpty()
                     ? new Action.DropUser(stored)

@@ -23,6 +23,7 @@ import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.RecordLifetime;
 import org.posthouse.mailstore.records.RecordRole;
+import org.posthouse.mailstore.records.RecordTransfer;
 import org.posthouse.mailstore.records.Records;
 
 /// Subscribes a user to all folders of their team mailboxes, since many clients show no others. Only the exceptions
@@ -33,11 +34,12 @@ public final class MemberStore extends ForwardingStore {
     private static final String OTHER_USERS = "Other Users/";
 
     /// By name in IMAP, the UIDVALIDITY of the folder: a later one of the same name is subscribed again.
-    public static final RecordKind<Long> UNSUBSCRIBED = RecordKind.ofUser(
-            "team/unsubscribed/",
-            RecordCodec.NUMBER,
-            RecordLifetime.PERMANENT,
-            new RecordRole.Choice<>("unsubscribed folders of team mailboxes"));
+    public static final RecordKind<Long> UNSUBSCRIBED = RecordKind.<Long>ofUser(
+                    "team/unsubscribed/",
+                    RecordCodec.NUMBER,
+                    RecordLifetime.PERMANENT,
+                    new RecordRole.Choice<>("unsubscribed folders of team mailboxes"))
+            .transfer(new RecordTransfer.Stays<>("they end with the membership"), "Other Users/team/INBOX", "1");
 
     /// By name in IMAP, the stored name of the folder's owner, whose address may be another's by now.
     public static final RecordKind<String> OWNERS = RecordKind.ofUser(

@@ -206,6 +206,31 @@ public final class UserMail {
                 .flag();
     }
 
+    /// What an account has besides mail and records.
+    ///
+    /// @param metadata the user's private entries of the server (RFC 5464), such as webmail's settings
+    /// @param sharesFolders whether others have rights in any of its folders
+    public record Extras(SortedMap<String, String> metadata, boolean sharesFolders) {}
+
+    public Extras extras() throws IOException {
+        TreeMap<String, String> all = new TreeMap<>();
+        while (true) {
+            ByteReader in = ask(StoreCall.METADATA_PAGE.request().text(user).text(all.isEmpty() ? "" : all.lastKey()));
+            boolean shares = in.flag();
+            while (!in.atEnd()) {
+                all.put(in.text(), in.text());
+            }
+            if (in.position() < StoreCall.PAGE_BYTES) {
+                return new Extras(all, shares);
+            }
+        }
+    }
+
+    /// Returns the name under which the store knows the user.
+    public String storedAs() {
+        return Memos.userOf(table).orElseThrow();
+    }
+
     /// What imports have remembered of this user under keys with a prefix.
     public SortedMap<String, String> memos(String prefix) throws IOException {
         TreeMap<String, String> all = new TreeMap<>();

@@ -169,6 +169,7 @@ class MailTransfersTest {
                         "BODY_PAGE=5",
                         "MEMO_PAGE=6",
                         "DELETED_PAGE=20",
-                        "HAS_DELIVERY=21");
+                        "HAS_DELIVERY=21",
+                        "METADATA_PAGE=22");
     }
 }

@@ -2,6 +2,7 @@ package org.posthouse.activesync.devices;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -11,10 +12,12 @@ import java.util.stream.Stream;
 import org.posthouse.activesync.DeviceState;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.apply.WayNotes;
+import org.posthouse.mailstore.records.RecordArrival;
 import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.RecordLifetime;
 import org.posthouse.mailstore.records.RecordRole;
+import org.posthouse.mailstore.records.RecordTransfer;
 import org.posthouse.wire.Actor;
 
 /// One user's devices. Each has one record, by its id: an open one if it may sync, else a shut one.
@@ -22,6 +25,8 @@ import org.posthouse.wire.Actor;
 /// No restore undoes a block or a wipe: it brings shut records back, and never open ones. Once a shut record has been
 /// removed here it brings none back, or a phone that was found again would be wiped.
 public record Devices(MailStore store, String user) {
+    private static final int IMPORTED_MAX = 10 * DeviceGate.DEVICES_MAX;
+
     private static final RecordKind<Device> OPEN = RecordKind.ofUser(
             "activesync/device/",
             RecordCodec.json(Device.class),
@@ -31,11 +36,35 @@ public record Devices(MailStore store, String user) {
     private static final RecordKind<String> LIFTED =
             RecordKind.ofUser("activesync/lifted", RecordCodec.TEXT, RecordLifetime.TRANSIENT, RecordRole.data());
 
-    private static final RecordKind<Device> SHUT = RecordKind.ofUser(
-            "activesync/shut/",
-            RecordCodec.json(Device.class),
-            RecordLifetime.PERMANENT,
-            new RecordRole.Protection<>("blocked devices", LIFTED.storedKey("")));
+    private static final RecordKind<Device> SHUT = RecordKind.<Device>ofUser(
+                    "activesync/shut/",
+                    RecordCodec.json(Device.class),
+                    RecordLifetime.PERMANENT,
+                    new RecordRole.Protection<>("blocked devices", LIFTED.storedKey("")))
+            .transfer(new RecordTransfer.Imported<>(Devices::take), "A1", """
+        {"id":"A1","details":{"type":"","model":"","name":"","system":""},"state":"BLOCKED",\
+        "last":{"millis":1,"version":"16.1","credential":"","appPassword":""}}""");
+
+    /// A file cannot order a wipe.
+    private static void take(RecordArrival arrival, String id, Device given) {
+        RecordArrival.require(
+                id.matches("[\\w-]{1,64}") && given.details() != null && given.last() != null && given.state() != null,
+                "the device is invalid");
+        Optional<Device> present = new Devices(arrival.store(), arrival.user().address()).find(id);
+        if (present.isPresent()) {
+            if (present.get().state() == Device.State.ALLOWED) {
+                arrival.note(id + " was not blocked, since it syncs with this account");
+            }
+            return;
+        }
+        String version = Device.plain(Objects.requireNonNullElse(given.last().version(), ""));
+        var last = new Device.Contact(given.last().millis(), version, "", "");
+        var blocked = new Device(
+                id, given.details(), given.firstMillis(), last, Device.State.BLOCKED, given.byAdministrator());
+        if (arrival.add(SHUT, id, blocked, IMPORTED_MAX) && given.state().wantsWipe()) {
+            arrival.note(id + " was blocked, but its wipe has to be requested again");
+        }
+    }
 
     private static void close(MailStore store, String user, String id) {
         new Devices(store, user)

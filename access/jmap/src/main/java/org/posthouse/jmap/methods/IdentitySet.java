@@ -9,8 +9,6 @@ import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.jmap.Call;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.email.HeaderWriter;
-import org.posthouse.jmap.mime.HeaderProperty;
 import org.posthouse.jmap.protocol.Arguments;
 import org.posthouse.jmap.protocol.Ids;
 import org.posthouse.jmap.protocol.JmapJson;
@@ -25,16 +23,6 @@ import org.posthouse.wire.Actor;
 
 /// `Identity/set` (RFC 8621 section 6.3).
 public record IdentitySet(Sending sending, InstantSource clock) implements JmapMethod {
-    private static final List<String> CHANGEABLE = List.of("name", "replyTo", "bcc", "textSignature", "htmlSignature");
-    /// That a user makes.
-    private static final int OWN_MAX = 50;
-    private static final int NAME_CHARS_MAX = 200;
-    private static final int SIGNATURE_CHARS_MAX = 10_000;
-
-    /// With room for a logo in a `data:` URL.
-    private static final int HTML_SIGNATURE_CHARS_MAX = 100_000;
-    /// Of `replyTo` or `bcc` as JSON.
-    private static final int ADDRESSES_CHARS_MAX = 4000;
 
     @Override
     public ObjectNode call(Call call, Arguments arguments) throws IOException {
@@ -56,7 +44,12 @@ public record IdentitySet(Sending sending, InstantSource clock) implements JmapM
                     ObjectNode before = identities.find(id).orElseThrow(SetError::notFound);
                     identities
                             .records()
-                            .update(id, checked(before, StandardSet.patched(before, patch)), clock.millis());
+                            .update(
+                                    id,
+                                    Identities.checked(
+                                            before,
+                                            StandardSet.patched(before, patch).without(IdentityGet.SORT_ORDER)),
+                                    clock.millis());
                     answer.updated(id);
                 } catch (SetError e) {
                     answer.notUpdated(id, e);
@@ -116,12 +109,13 @@ public record IdentitySet(Sending sending, InstantSource clock) implements JmapM
         } catch (IOException _) {
             throw new SetError("rateLimit", "the directory does not answer now, try again later");
         }
-        if (identities.ids().stream().filter(id -> mayDelete(identities, id)).count() >= OWN_MAX) {
-            throw new SetError("overQuota", "a user makes " + OWN_MAX + " identities at most");
+        if (identities.ids().stream().filter(id -> mayDelete(identities, id)).count() >= Identities.OWN_MAX) {
+            throw new SetError("overQuota", "a user makes " + Identities.OWN_MAX + " identities at most");
         }
         String id = "I" + Ids.digest(call.requestId() + " " + call.index() + " " + creationId);
         ObjectNode blank = Identities.blank(id, address, true);
-        ObjectNode identity = checked(blank, blank.deepCopy().setAll(given));
+        ObjectNode identity = Identities.checked(
+                blank, blank.deepCopy().<ObjectNode>setAll(given).without(IdentityGet.SORT_ORDER));
         identities.records().put(id, identity, clock.millis());
         call.created(creationId, id);
         return identity.deepCopy()
@@ -141,27 +135,5 @@ public record IdentitySet(Sending sending, InstantSource clock) implements JmapM
         } else {
             answer.notDestroyed(id, SetError.forbidden("each of your addresses has its identity"));
         }
-    }
-
-    /// With defaults for what is missing.
-    private static ObjectNode checked(ObjectNode before, ObjectNode after) {
-        after.remove(IdentityGet.SORT_ORDER);
-        StandardSet.requireSame(before, after, CHANGEABLE);
-        Arguments given = new Arguments(after);
-        after.put("name", StandardSet.text(given, "name", NAME_CHARS_MAX).orElse(""));
-        for (String name : List.of("textSignature", "htmlSignature")) {
-            int charsMax = name.equals("htmlSignature") ? HTML_SIGNATURE_CHARS_MAX : SIGNATURE_CHARS_MAX;
-            after.put(name, StandardSet.text(given, name, charsMax).orElse(""));
-        }
-        for (String name : List.of("replyTo", "bcc")) {
-            if (!after.hasNonNull(name)) {
-                after.putNull(name);
-            } else if (after.get(name).toString().length() > ADDRESSES_CHARS_MAX) {
-                throw SetError.invalid(name, name + " has " + ADDRESSES_CHARS_MAX + " characters at most");
-            } else {
-                SetError.checking(name, () -> new HeaderWriter().add(HeaderProperty.NAMED.get(name), after.get(name)));
-            }
-        }
-        return after;
     }
 }

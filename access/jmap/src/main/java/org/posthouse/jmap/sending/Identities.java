@@ -7,11 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.posthouse.jmap.MailAccount;
+import org.posthouse.jmap.email.HeaderWriter;
+import org.posthouse.jmap.mime.HeaderProperty;
 import org.posthouse.jmap.protocol.Arguments;
 import org.posthouse.jmap.protocol.Ids;
 import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.SetError;
 import org.posthouse.jmap.standard.RecordChanges;
+import org.posthouse.jmap.standard.StandardSet;
 import org.posthouse.mailstore.records.RecordRole;
+import org.posthouse.mailstore.records.RecordTransfer;
 import org.posthouse.mailstore.records.VersionedKind;
 import org.posthouse.mailstore.records.VersionedRecords;
 
@@ -21,12 +26,27 @@ public final class Identities {
     public static final List<String> PROPERTIES =
             List.of("id", "name", "email", "replyTo", "bcc", "textSignature", "htmlSignature", "mayDelete");
 
-    public static final VersionedKind<ObjectNode> KIND = new VersionedKind<>(
-            "jmap/identity/",
-            ObjectNode.class,
-            1000,
-            1 << 20,
-            new RecordRole.SpecialWay<>("identities and signatures"));
+    public static final VersionedKind<ObjectNode> KIND = new VersionedKind<ObjectNode>(
+                    "jmap/identity/",
+                    ObjectNode.class,
+                    1000,
+                    1 << 20,
+                    new RecordRole.SpecialWay<>("identities and signatures"))
+            .transfer(
+                    new RecordTransfer.Imported<>(ImportedIdentity::take),
+                    "I1",
+                    "{\"email\":\"{user}\",\"textSignature\":\"Ann\",\"mayDelete\":false}");
+
+    private static final List<String> CHANGEABLE = List.of("name", "replyTo", "bcc", "textSignature", "htmlSignature");
+    /// That a user makes.
+    public static final int OWN_MAX = 50;
+    private static final int NAME_CHARS_MAX = 200;
+    private static final int SIGNATURE_CHARS_MAX = 10_000;
+
+    /// With room for a logo in a `data:` URL.
+    private static final int HTML_SIGNATURE_CHARS_MAX = 100_000;
+    /// Of `replyTo` or `bcc` as JSON.
+    private static final int ADDRESSES_CHARS_MAX = 4000;
 
     private final VersionedRecords<ObjectNode> records;
     private final Map<String, String> given = new LinkedHashMap<>(); // addresses, by id
@@ -44,7 +64,7 @@ public final class Identities {
         this.suffix = suffix(addresses, profile);
     }
 
-    private static String id(String address) {
+    static String id(String address) {
         return "I" + Ids.digest(address);
     }
 
@@ -118,5 +138,28 @@ public final class Identities {
                 .put("textSignature", "")
                 .put("htmlSignature", "")
                 .put("mayDelete", mayDelete);
+    }
+
+    /// Returns a changed identity with defaults for what is missing.
+    ///
+    /// @throws SetError if it is invalid
+    public static ObjectNode checked(ObjectNode before, ObjectNode after) {
+        StandardSet.requireSame(before, after, CHANGEABLE);
+        Arguments given = new Arguments(after);
+        after.put("name", StandardSet.text(given, "name", NAME_CHARS_MAX).orElse(""));
+        for (String name : List.of("textSignature", "htmlSignature")) {
+            int charsMax = name.equals("htmlSignature") ? HTML_SIGNATURE_CHARS_MAX : SIGNATURE_CHARS_MAX;
+            after.put(name, StandardSet.text(given, name, charsMax).orElse(""));
+        }
+        for (String name : List.of("replyTo", "bcc")) {
+            if (!after.hasNonNull(name)) {
+                after.putNull(name);
+            } else if (after.get(name).toString().length() > ADDRESSES_CHARS_MAX) {
+                throw SetError.invalid(name, name + " has " + ADDRESSES_CHARS_MAX + " characters at most");
+            } else {
+                SetError.checking(name, () -> new HeaderWriter().add(HeaderProperty.NAMED.get(name), after.get(name)));
+            }
+        }
+        return after;
     }
 }

@@ -35,22 +35,25 @@ import org.posthouse.mailstore.records.Records;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The mail that one virtual server's users send later (docs/design/web.md). All its records are transient, so a
-/// restore never sends anything. A user's are changed only during the user's turn in the journal.
+/// The mail that one virtual server's users send later (docs/design/web.md). [RestoredSends] decides what a
+/// restore brings back. A user's records are changed only during the user's turn in the journal.
 public final class ScheduledMail {
     private static final Logger LOG = LoggerFactory.getLogger(ScheduledMail.class);
 
     /// By the submission's id.
-    public static final RecordKind<ScheduledSend> SENDS = RecordKind.ofUser(
-            "jmap/scheduled/",
-            RecordCodec.json(ScheduledSend.class),
-            RecordLifetime.TRANSIENT,
-            new RecordRole.Way<>("scheduled-mail", ScheduledMail::describe, ScheduledMail::stop));
+    public static final RecordKind<ScheduledSend> SENDS = RecordKind.<ScheduledSend>ofUser(
+                    "jmap/scheduled/",
+                    RecordCodec.json(ScheduledSend.class),
+                    RecordLifetime.TRANSIENT,
+                    new RecordRole.Way<>("scheduled-mail", ScheduledMail::describe, ScheduledMail::stop))
+            .revival(RestoredSends::revive);
+
+    static final String DUE_TABLE = "jmap-due";
 
     /// When to look at a user's sends: never too late, perhaps too early. A move takes the record along, because its
     /// key is the user's stored name.
     public static final RecordKind<Long> DUE =
-            RecordKind.byUser("jmap-due", RecordCodec.NUMBER, RecordLifetime.TRANSIENT);
+            RecordKind.byUser(DUE_TABLE, RecordCodec.NUMBER, RecordLifetime.TRANSIENT);
 
     private static final Duration DELAY_MAX = Duration.ofDays(366);
     private static final int SENDS_MAX = 100;
@@ -61,7 +64,7 @@ public final class ScheduledMail {
     private static final Duration SCAN_EVERY = Duration.ofSeconds(5);
 
     /// A message is released once it has left. This only bounds what a lost record would leave behind.
-    private static final Duration HELD_BEYOND = Duration.ofDays(30);
+    static final Duration HELD_BEYOND = Duration.ofDays(30);
 
     final Sending sending;
     final Uploads uploads;

@@ -49,6 +49,7 @@ final class ScheduledRun {
     private static final Duration RETRIED_FOR = Duration.ofHours(4);
     private static final Duration PAUSE_MIN = Duration.ofSeconds(2);
     private static final Duration PAUSE_WHILE_SHUT = Duration.ofMinutes(1);
+    private static final Duration PAUSE_WHILE_RESTORED = Duration.ofSeconds(10);
     private static final Answer OFFLINE = new Answer(451, "4.3.2", "SMTP is offline");
     private static final String REMOVED = "The message was removed from the server.";
     private static final Set<String> WITHDRAWN_TO = Set.of("trash", "drafts", "junk");
@@ -74,7 +75,9 @@ final class ScheduledRun {
 
     /// @return when the next is due; [Long#MAX_VALUE] if none is left
     long sendDue() throws IOException {
+        Set<String> restoring = new RestoredSends(mail, store, user).attach(this::account);
         List<ScheduledSend> due = sends.all()
+                .filter(send -> !restoring.contains(send.id()))
                 .filter(send -> send.dueMillis() <= mail.clock.millis())
                 .sorted(Comparator.comparingLong(ScheduledSend::dueMillis))
                 .toList();
@@ -86,7 +89,12 @@ final class ScheduledRun {
                 mail.uploads.release(store, user, id);
             }
         }
-        long next = sends.all().mapToLong(ScheduledSend::dueMillis).min().orElse(Long.MAX_VALUE);
+        long next = sends.all()
+                .mapToLong(send -> restoring.contains(send.id())
+                        ? mail.clock.millis() + PAUSE_WHILE_RESTORED.toMillis()
+                        : send.dueMillis())
+                .min()
+                .orElse(Long.MAX_VALUE);
         return mail.sending.profiles().apply(user).state().shut()
                 ? Math.max(next, mail.clock.millis() + PAUSE_WHILE_SHUT.toMillis())
                 : next;

@@ -30,7 +30,7 @@ public final class Submissions {
             "dsnBlobIds",
             "mdnBlobIds");
 
-    private static final VersionedKind<ObjectNode> KIND =
+    static final VersionedKind<ObjectNode> KIND =
             new VersionedKind<>("jmap/submission/", ObjectNode.class, 200, 1 << 20, RecordRole.bookkeeping());
     private static final int RECORDS_MAX = 50;
     private static final int CHARS_MAX = 200_000;
@@ -46,8 +46,7 @@ public final class Submissions {
         return Long.toString(of(account).state());
     }
 
-    /// Returns a submission as clients see it. A restore brings back the record of a pending one, but never schedules
-    /// it again.
+    /// Returns a submission as clients see it. A pending one that no longer waits was closed from outside.
     public static Optional<ObjectNode> find(MailAccount account, VersionedRecords<ObjectNode> records, String id) {
         return records.find(id)
                 .map(record -> isPending(record) && !ScheduledMail.has(account, id)

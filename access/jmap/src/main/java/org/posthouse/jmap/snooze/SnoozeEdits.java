@@ -23,7 +23,7 @@ import org.posthouse.mailstore.Action;
 public final class SnoozeEdits {
     private static final Duration DELAY_MAX = Duration.ofDays(366);
     private static final int EMAILS_MAX = 1000;
-    private static final int RECORDS_MAX = 3 * EMAILS_MAX;
+    static final int RECORDS_MAX = 3 * EMAILS_MAX;
 
     private final MailAccount account;
     private final Snoozes snoozes;

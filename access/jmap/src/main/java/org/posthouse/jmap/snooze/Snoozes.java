@@ -14,16 +14,22 @@ import java.util.stream.Collectors;
 import org.posthouse.jmap.MailAccount;
 import org.posthouse.jmap.index.Email;
 import org.posthouse.jmap.index.JmapMailbox;
+import org.posthouse.jmap.protocol.Ids;
 import org.posthouse.jmap.protocol.JmapJson;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.Annotation;
 import org.posthouse.mailstore.CommandId;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.records.RecordArrival;
 import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.RecordLifetime;
 import org.posthouse.mailstore.records.RecordRole;
+import org.posthouse.mailstore.records.RecordTransfer;
 import org.posthouse.mailstore.records.Records;
 
 /// When an account's emails return or have returned. Valid during one call.
@@ -35,11 +41,12 @@ public final class Snoozes {
 
     /// In Unix time, by email id. A time counts only while its email is in Snoozed. It is kept when the email leaves,
     /// since an undo or a restore may put the email back.
-    public static final RecordKind<Long> UNTIL = RecordKind.ofUser(
-            "jmap/snoozed/",
-            RecordCodec.NUMBER,
-            RecordLifetime.PERMANENT,
-            new RecordRole.Choice<>("times of snoozed mail"));
+    public static final RecordKind<Long> UNTIL = RecordKind.<Long>ofUser(
+                    "jmap/snoozed/",
+                    RecordCodec.NUMBER,
+                    RecordLifetime.PERMANENT,
+                    new RecordRole.Choice<>("times of snoozed mail"))
+            .transfer(new RecordTransfer.Imported<>(Snoozes::take), "M0123456789abcdef", "4000000000");
 
     /// One record: when the latest emails returned, in Unix time, by their ids.
     public static final RecordKind<Map<String, Long>> RETURNED = RecordKind.ofUser(
@@ -49,6 +56,9 @@ public final class Snoozes {
             RecordRole.bookkeeping());
 
     static final String ROLE = "snoozed";
+    private static final String SPECIAL_USE = "\\Snoozed";
+    private static final long SECONDS_MAX =
+            Instant.parse("9999-12-31T23:59:59Z").getEpochSecond();
     static final String INBOX = "inbox";
     static final Flags NEW = new Flags(0, List.of(KEYWORD));
 
@@ -57,6 +67,34 @@ public final class Snoozes {
 
     public Snoozes(MailAccount account) {
         this.account = account;
+    }
+
+    /// An email has the same id in any account. Its folder comes without the role, which files do not keep.
+    private static void take(RecordArrival arrival, String id, long seconds) {
+        RecordArrival.require(
+                Ids.number('M', id) != 0 && seconds >= 0 && seconds <= SECONDS_MAX, "the email or its time is invalid");
+        if (!arrival.add(UNTIL, id, seconds, SnoozeEdits.RECORDS_MAX)) {
+            return;
+        }
+        MailStore store = arrival.store();
+        String user = arrival.user().address();
+        Optional<Mailbox> folder = store.mailbox(user, "Snoozed");
+        if (arrival.isTrial() || folder.filter(Snoozes::hasRole).isPresent()) {
+            return;
+        }
+        if (folder.isPresent()
+                && folder.get().specialUse().isEmpty()
+                && store.mailboxes(user).stream().noneMatch(Snoozes::hasRole)) {
+            var use = List.of(new Annotation(Annotation.SPECIAL_USE, SPECIAL_USE));
+            var _ = store.execute(
+                    CommandId.NONE, new Action.Annotate(folder.get().id(), user, use), Records.DEADLINE);
+        } else {
+            arrival.note("the mail returns only once it is in the account's folder for snoozed mail");
+        }
+    }
+
+    private static boolean hasRole(Mailbox folder) {
+        return folder.specialUse().equalsIgnoreCase(SPECIAL_USE);
     }
 
     /// Returns the email's [#PROPERTY].

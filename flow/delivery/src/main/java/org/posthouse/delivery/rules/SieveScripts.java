@@ -23,6 +23,7 @@ import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.RecordLifetime;
 import org.posthouse.mailstore.records.RecordRole;
+import org.posthouse.mailstore.records.RecordTransfer;
 import org.posthouse.mailstore.records.VersionedKind;
 import org.posthouse.mailstore.records.VersionedRecords;
 import org.posthouse.sieve.ScriptExit;
@@ -42,23 +43,30 @@ public final class SieveScripts {
     private static final int ATTEMPTS_MAX = 20;
     private static final String NOUN = "rules and Sieve scripts";
 
-    public static final VersionedKind<Stored> KIND =
-            new VersionedKind<>("sieve/", Stored.class, SCRIPTS_MAX, 2048, new RecordRole.Choice<>(NOUN));
+    public static final VersionedKind<Stored> KIND = new VersionedKind<Stored>(
+                    "sieve/", Stored.class, SCRIPTS_MAX, 2048, new RecordRole.Choice<>(NOUN))
+            .transfer(
+                    new RecordTransfer.Imported<>(ImportedScript::take),
+                    "S1",
+                    "{\"name\":\"rules\",\"size\":5,\"digest\":\"\"}");
 
     /// By id. The first character keeps an empty script from removing its record.
-    public static final RecordKind<byte[]> SOURCES = RecordKind.ofUser(
-            "sieve-source/",
-            new RecordCodec<>(bytes -> "=" + Base64.getEncoder().encodeToString(bytes), text -> Base64.getDecoder()
-                    .decode(text.substring(1))),
-            RecordLifetime.PERMANENT,
-            new RecordRole.SpecialWay<>(NOUN));
+    public static final RecordKind<byte[]> SOURCES = RecordKind.<byte[]>ofUser(
+                    "sieve-source/",
+                    new RecordCodec<>(
+                            bytes -> "=" + Base64.getEncoder().encodeToString(bytes),
+                            text -> Base64.getDecoder().decode(text.substring(1))),
+                    RecordLifetime.PERMANENT,
+                    new RecordRole.SpecialWay<>(NOUN))
+            .transfer(new RecordTransfer.Along<>(), "S1", "=a2VlcDs=");
 
     /// The id of the active script, under the empty key.
-    public static final RecordKind<String> ACTIVE = RecordKind.ofUser(
-            "sieve-active",
-            RecordCodec.TEXT,
-            RecordLifetime.PERMANENT,
-            new RecordRole.Choice<>(NOUN, KIND.storedKey("")));
+    public static final RecordKind<String> ACTIVE = RecordKind.<String>ofUser(
+                    "sieve-active",
+                    RecordCodec.TEXT,
+                    RecordLifetime.PERMANENT,
+                    new RecordRole.Choice<>(NOUN, KIND.storedKey("")))
+            .transfer(new RecordTransfer.Along<>(), "", "S1");
 
     /// Under the empty key, from `user close` until a script is activated.
     public static final RecordKind<Closed> CLOSED = RecordKind.ofUser(

@@ -14,20 +14,23 @@ import org.posthouse.delivery.Trace;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.UserMail;
+import org.posthouse.mailstore.records.RecordArrival;
 import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.RecordLifetime;
 import org.posthouse.mailstore.records.RecordRole;
+import org.posthouse.mailstore.records.RecordTransfer;
 
 /// A user's allowed and blocked senders. Changes throw [IllegalArgumentException] with a text for the user.
 public record UserSenders(MailStore store, String user) {
     public static final int ENTRIES_MAX = 2000;
 
-    public static final RecordKind<SenderAction> ENTRIES = RecordKind.ofUser(
-            "sender/",
-            new RecordCodec<>(SenderAction::word, SenderAction::of),
-            RecordLifetime.PERMANENT,
-            new RecordRole.Protection<>("blocked and allowed senders", "sender-list"));
+    public static final RecordKind<SenderAction> ENTRIES = RecordKind.<SenderAction>ofUser(
+                    "sender/",
+                    new RecordCodec<>(SenderAction::word, SenderAction::of),
+                    RecordLifetime.PERMANENT,
+                    new RecordRole.Protection<>("blocked and allowed senders", "sender-list"))
+            .transfer(new RecordTransfer.Imported<>(UserSenders::take), "eve@example.net", "block");
 
     /// Written with each entry, so that mail for a user without a list costs one lookup.
     public static final RecordKind<String> USED =
@@ -64,6 +67,12 @@ public record UserSenders(MailStore store, String user) {
         Map<String, String> changes = new HashMap<>(USED.putting("", "used"));
         patterns.forEach(pattern -> changes.putAll(ENTRIES.putting(pattern, action)));
         return changes;
+    }
+
+    private static void take(RecordArrival arrival, String pattern, SenderAction action) {
+        if (arrival.add(ENTRIES, SenderPatterns.parse(pattern), action, ENTRIES_MAX)) {
+            arrival.write(USED.putting("", "used"));
+        }
     }
 
     public static Map<String, String> removing(List<String> patterns) {

@@ -18,6 +18,7 @@ import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.RecordLifetime;
 import org.posthouse.mailstore.records.RecordRole;
+import org.posthouse.mailstore.records.RecordTransfer;
 import org.posthouse.scheduling.Outbox;
 import org.posthouse.scheduling.People;
 
@@ -32,11 +33,15 @@ public record Grants(SortedMap<String, CalendarAccess> readers, String secret) {
     public static final int READERS_MAX = 1000;
 
     public static final Grants NONE = new Grants(Collections.emptySortedMap(), "");
-    public static final RecordKind<Grants> KIND = RecordKind.ofUser(
-            "dav/grants/",
-            RecordCodec.json(Grants.class),
-            RecordLifetime.PERMANENT,
-            new RecordRole.SpecialWay<>("sharing of calendars and address books"));
+    public static final RecordKind<Grants> KIND = RecordKind.<Grants>ofUser(
+                    "dav/grants/",
+                    RecordCodec.json(Grants.class),
+                    RecordLifetime.PERMANENT,
+                    new RecordRole.SpecialWay<>("sharing of calendars and address books"))
+            .transfer(
+                    new RecordTransfer.Stays<>("share them again", grants -> !grants.equals(Grants.NONE)),
+                    "default/",
+                    "{\"readers\":{},\"secret\":\"00112233445566778899aabbccddeeff\"}");
 
     /// Returns what stands for a collection in place of a calendar's name.
     public static String nameOf(CollectionId collection) {

@@ -24,6 +24,7 @@ import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.RecordLifetime;
 import org.posthouse.mailstore.records.RecordRole;
+import org.posthouse.mailstore.records.RecordTransfer;
 import org.posthouse.scheduling.CalendarScheduler;
 import org.posthouse.scheduling.People;
 import org.posthouse.scheduling.ServerCalls;
@@ -40,7 +41,11 @@ public final class SharedCalendars {
                     RecordCodec.json(Personal.class),
                     RecordLifetime.PERMANENT,
                     new RecordRole.Choice<>("names and colours of colleagues' calendars"))
-            .limit(UserCollections.SETTINGS_CHARS_MAX);
+            .limit(UserCollections.SETTINGS_CHARS_MAX)
+            .transfer(
+                    new RecordTransfer.Stays<>("they end with the sharing"),
+                    "shared",
+                    "{\"properties\":{},\"hidden\":true}");
 
     private static final ServerCalls.Topic<Pair, Offer> DESCRIBE =
             new ServerCalls.Topic<>("shared", Pair.class, Offer.class);

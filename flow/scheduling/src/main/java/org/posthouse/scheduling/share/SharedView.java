@@ -18,6 +18,7 @@ import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.RecordLifetime;
 import org.posthouse.mailstore.records.RecordRole;
+import org.posthouse.mailstore.records.RecordTransfer;
 import org.posthouse.scheduling.itip.Meeting;
 import org.posthouse.scheduling.itip.Parts;
 import org.posthouse.wire.budget.Budget;
@@ -30,7 +31,8 @@ public final class SharedView implements ItemSource {
                     RecordCodec.json(Alarms.class),
                     RecordLifetime.PERMANENT,
                     new RecordRole.Choice<>("colleagues' reminders in shared calendars"))
-            .limit(200_000);
+            .limit(200_000)
+            .transfer(new RecordTransfer.Stays<>("they end with the sharing"), "c/default/a.ics", "{\"byReader\":{}}");
 
     private static final int SUMMARY_BYTES = 160;
     private static final int ETAG_STEPS = 200;

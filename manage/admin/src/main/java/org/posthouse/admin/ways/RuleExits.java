@@ -57,7 +57,7 @@ record RuleExits(SieveScripts scripts) {
     List<Exit> of(String id, List<ScriptExit> commands) {
         String name = scripts.find(id).map(SieveScripts.Script::name).orElse("(deleted)");
         return Stream.concat(
-                        bounded(commands.stream().filter(RuleExits::leaves).toList(), ScriptExit.Kind.REDIRECT),
+                        bounded(commands.stream().filter(ScriptExit::leaves).toList(), ScriptExit.Kind.REDIRECT),
                         bounded(commands.stream().filter(ScriptExit::hides).toList(), ScriptExit.Kind.HIDE))
                 .map(command -> new Exit(id, name, command))
                 .toList();
@@ -68,13 +68,5 @@ record RuleExits(SieveScripts scripts) {
                 ? Stream.empty()
                 : Stream.of(new ScriptExit(rest, (all.size() - EXITS_MAX) + " more targets", "", false, ""));
         return Stream.concat(all.stream().limit(EXITS_MAX), more);
-    }
-
-    private static boolean leaves(ScriptExit command) {
-        return switch (command.kind()) {
-            case REDIRECT, NOTIFY, VACATION -> true;
-            case FILEINTO -> Stream.of("Other Users/", "Shared/", "Public/").anyMatch(command.target()::startsWith);
-            case INCLUDE, DISCARD, MARK, HIDE -> false;
-        };
     }
 }

@@ -30,7 +30,6 @@ import org.posthouse.wire.JsonMappers;
 /// JSON file beside it.
 final class CollectionFiles {
     static final String SETTINGS = ".posthouse.json";
-    static final String RECORDS = "posthouse-records.json";
     private static final Map<CollectionId.Type, String> FOLDERS = Map.of(
             CollectionId.Type.CALENDAR, "posthouse-calendars", CollectionId.Type.ADDRESS_BOOK, "posthouse-contacts");
 
@@ -109,7 +108,9 @@ final class CollectionFiles {
     }
 
     /// Reads the items that an earlier release exported among the records. Collections sort before them.
-    static void readRecords(InputStream in, String where, ItemImport into) throws IOException {
+    ///
+    /// @param others gets all else
+    static void readRecords(InputStream in, String where, ItemImport into, RecordFile others) throws IOException {
         Map<CollectionId, SourceCollection> empty = new LinkedHashMap<>();
         Optional<CollectionId> current = Optional.empty();
         try (JsonParser json = JsonMappers.STRICT.createParser(in)) {
@@ -136,6 +137,8 @@ final class CollectionFiles {
                         }
                         into.text(where + ", " + key, item.asText(), () -> {});
                     }
+                } else {
+                    others.add(key, text);
                 }
             }
         }

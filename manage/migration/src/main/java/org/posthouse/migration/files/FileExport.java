@@ -8,16 +8,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Consumer;
-import org.posthouse.calendars.ExportedCollections;
-import org.posthouse.calendars.HeldItems;
 import org.posthouse.calendars.files.ItemImport;
 import org.posthouse.mail.MailboxNames;
 import org.posthouse.mailstore.HeldMail;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.mailstore.UserMail.Message;
-import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.migration.files.FileReport.Remark;
 import org.posthouse.wire.LogText;
 
@@ -66,8 +62,10 @@ public final class FileExport {
                             ? HeldItemFiles.write(mail, target)
                             : CollectionFiles.write(mail, target);
             FileReport report = export.write(folders, format == Format.MBOX, items);
-            if (only.isEmpty() && format != Format.MBOX) { // among mbox files, readers would take it for a folder
-                records(mail, target);
+            if (only.isEmpty()) {
+                // Among mbox files, readers would take it for a folder.
+                String folder = format == Format.MBOX ? "posthouse-settings/" : "";
+                report = report.noting(RecordFile.write(mail, target, folder + RecordFile.NAME));
             }
             target.complete();
             return report;
@@ -106,18 +104,6 @@ public final class FileExport {
         }
         target.text((mbox ? "." : "") + MaildirIndex.SUBSCRIPTIONS, subscriptions.toString());
         return FileReport.of(done, collections, skipped, notes);
-    }
-
-    static void records(UserMail mail, ExportTarget target) throws IOException {
-        Map<String, String> records =
-                mail.permanentRecords(key -> !ExportedCollections.covers(key) && !HeldItems.covers(key));
-        if (!records.isEmpty()) {
-            target.text(
-                    CollectionFiles.RECORDS,
-                    RecordCodec.<Map<String, String>>json(Map.class, String.class, String.class)
-                            .encoder()
-                            .apply(records));
-        }
     }
 
     private void maildir(String directory, UserMail.Folder folder, List<Message> messages, List<String> used)

@@ -15,12 +15,13 @@ import org.posthouse.mail.MailboxNames;
 import org.posthouse.mailstore.Action.ImportFolder;
 import org.posthouse.mailstore.Action.Stamp;
 import org.posthouse.mailstore.UserMail;
+import org.posthouse.migration.RecordImport;
 import org.posthouse.migration.RemoteServer;
 import org.posthouse.migration.ReservedNames;
 import org.posthouse.migration.files.FileReport.Remark;
 import org.posthouse.migration.outlook.OutlookUser;
 
-/// Imports the mail, calendars and contacts of a file or a tree of files into one account.
+/// Imports the mail, calendars, contacts and settings of a file or a tree of files into one account.
 public final class FileImport {
     private static final int REMARKS_MAX = 10_000;
     private static final int PROGRESS_EVERY = 5_000;
@@ -48,6 +49,7 @@ public final class FileImport {
             UserMail mail,
             OutlookUser user,
             ImportBatch.Owner calendars,
+            RecordImport.Owner records,
             Options options,
             Consumer<String> progress)
             throws IOException {
@@ -63,10 +65,11 @@ public final class FileImport {
         } catch (MailSink.StoreFailure e) {
             throw new IOException("the import stopped; run the same command to resume: " + e.getMessage(), e);
         }
+        run.settings.ifPresent(file -> file.store(records, options, run));
         if (run.takeout != null) {
             run.done.addAll(run.takeout.report(run));
         }
-        if (run.done.isEmpty() && collections.isEmpty() && run.skipped.isEmpty()) {
+        if (run.done.isEmpty() && collections.isEmpty() && run.skipped.isEmpty() && !run.hasSettings) {
             run.skipped(path.toString(), "no mail was found");
         }
         return FileReport.of(run.done, collections, run.skipped, run.notes);
@@ -83,6 +86,8 @@ public final class FileImport {
         private final List<Remark> skipped = new ArrayList<>();
         private final List<Remark> notes = new ArrayList<>();
         private final ItemImport items;
+        private Optional<RecordFile> settings = Optional.empty();
+        private boolean hasSettings;
         private long itemsRead;
         private FileImportFolder current;
         private TakeoutImport takeout;
@@ -129,6 +134,23 @@ public final class FileImport {
         @Override
         public ItemImport items() {
             return items;
+        }
+
+        /// Settings are taken only from the one export that the account is to become.
+        @Override
+        public void settings(String where, RecordFile file) {
+            if (file.isEmpty()) {
+                return;
+            }
+            if (!options.into().isEmpty()) {
+                note(where, "settings are not imported with --into");
+            } else if (hasSettings) {
+                settings = Optional.empty();
+                skipped(where, "no settings are imported, since there are those of several exports");
+            } else {
+                settings = Optional.of(file);
+            }
+            hasSettings = true;
         }
 
         @Override

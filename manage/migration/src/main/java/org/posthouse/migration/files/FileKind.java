@@ -62,7 +62,7 @@ enum FileKind {
             return CARDS;
         } else if (name.matches("(?i).*\\.[ct]sv")) {
             return TABLE;
-        } else if (name.equals(CollectionFiles.RECORDS)) {
+        } else if (name.equals(RecordFile.NAME)) {
             return RECORDS;
         }
         boolean text = head.contains("\n");

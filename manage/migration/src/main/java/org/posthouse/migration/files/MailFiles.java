@@ -160,7 +160,9 @@ final class MailFiles {
             case TABLE -> ContactTable.read(() -> PackedFile.open(file), where(file), dates, sink.items());
             case RECORDS -> {
                 try (InputStream in = PackedFile.open(file)) {
-                    CollectionFiles.readRecords(in, where(file), sink.items());
+                    RecordFile settings = new RecordFile(where(file));
+                    CollectionFiles.readRecords(in, where(file), sink.items(), settings);
+                    sink.settings(where(file), settings);
                 }
             }
             case HOUSEKEEPING -> {}

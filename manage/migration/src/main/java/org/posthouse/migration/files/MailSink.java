@@ -35,6 +35,9 @@ public interface MailSink {
     /// Takes events, tasks and contacts.
     ItemImport items();
 
+    /// Takes the settings of an export.
+    void settings(String where, RecordFile file);
+
     /// Whose answers to meetings the files have.
     OutlookUser user();
 

@@ -114,7 +114,7 @@ public final class RescueExport {
             UserMail records = store.records(account);
             attempt(account, "calendars and contacts", () -> collections(records, target));
             attempt(account, "Sieve scripts", () -> scripts(records, home.resolve("sieve")));
-            FileExport.records(records, target);
+            attempt(account, "settings", () -> RecordFile.write(records, target, RecordFile.NAME));
             target.complete();
         }
     }

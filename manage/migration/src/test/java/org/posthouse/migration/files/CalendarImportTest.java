@@ -71,7 +71,15 @@ class CalendarImportTest {
         var options = new FileImport.Options(
                 into, dryRun, again, false, false, RemoteServer.Labels.KEYWORDS, Optional.empty());
         return FileImport.run(
-                path, UserMail.local(store, here.user()), MadeUpItem.BO, here.owner(quotaBytes), options, _ -> {});
+                path,
+                UserMail.local(store, here.user()),
+                MadeUpItem.BO,
+                here.owner(quotaBytes),
+                _ -> {
+                    throw new IOException("unexpected");
+                },
+                options,
+                _ -> {});
     }
 
     private List<String> counts(Path path) throws IOException {
@@ -212,11 +220,11 @@ class CalendarImportTest {
         assertThat(FileExport.run(mail, "", export, format, _ -> {}).collections())
                 .hasSize(5);
         assertThat(counts(export)).allMatch(count -> count.contains(": 0 new"));
-        assertThat(export.resolve(CollectionFiles.RECORDS).toFile().exists()).isFalse();
+        assertThat(export.resolve(RecordFile.NAME).toFile().exists()).isFalse();
         assertComesBack(export);
 
         // As the release before wrote it.
-        Path records = Files.createDirectory(tree.resolve("earlier")).resolve(CollectionFiles.RECORDS);
+        Path records = Files.createDirectory(tree.resolve("earlier")).resolve(RecordFile.NAME);
         new ObjectMapper().writeValue(records.toFile(), mail.permanentRecords(_ -> true));
         assertComesBack(records.getParent());
     }

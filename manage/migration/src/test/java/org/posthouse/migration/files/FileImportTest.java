@@ -24,6 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.delivery.senders.SenderAction;
+import org.posthouse.delivery.senders.UserSenders;
 import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Action.ImportFolder;
@@ -31,10 +34,6 @@ import org.posthouse.mailstore.FolderWriter;
 import org.posthouse.mailstore.StoreService;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.mailstore.index.StoreMemory;
-import org.posthouse.mailstore.records.RecordCodec;
-import org.posthouse.mailstore.records.RecordKind;
-import org.posthouse.mailstore.records.RecordLifetime;
-import org.posthouse.mailstore.records.RecordRole;
 import org.posthouse.migration.LocalMail;
 import org.posthouse.migration.RemoteServer.Labels;
 import org.posthouse.migration.outlook.MadeUpItem;
@@ -80,6 +79,9 @@ class FileImportTest {
                 mail,
                 MadeUpItem.BO,
                 batch -> batch.refused("unexpected"),
+                _ -> {
+                    throw new IOException("unexpected");
+                },
                 new FileImport.Options(into, dryRun, again, false, false, labels, Optional.empty()),
                 _ -> {});
         assertThat(report.skipped()).isEmpty();
@@ -131,25 +133,16 @@ class FileImportTest {
     }
 
     @Test
-    void anExportHasThePermanentRecordsAndCanBeImported(@TempDir Path out) throws IOException {
+    void anExportGoesIntoAFolderWithoutItsSettings(@TempDir Path out) throws IOException {
         mbox("Notes", text(1));
         run();
-        for (RecordLifetime lifetime : RecordLifetime.values()) {
-            RecordKind.ofUser(
-                            "made-up/",
-                            RecordCodec.TEXT,
-                            lifetime,
-                            lifetime == RecordLifetime.PERMANENT
-                                    ? new RecordRole.Choice<>("made-up things")
-                                    : RecordRole.data())
-                    .in(store, mail.user())
-                    .put("a", "b");
-        }
+        UserSenders senders = new UserSenders(store, mail.user());
+        senders.put("eve@far.example", SenderAction.BLOCK, ClusterImage.FEATURE_LEVEL);
         tree = out.resolve("maildir");
         FileExport.run(mail, "", tree, FileExport.Format.MAILDIR, _ -> {});
-        assertThat(tree.resolve("posthouse-records.json")).hasContent("{\"made-up/a\":\"b\"}");
+        assertThat(tree.resolve("posthouse-records.json")).content().contains("\"sender/eve@far.example\":\"block\"");
         into = "Copy";
-        run();
+        assertThat(run().notes()).extracting(FileReport.Remark::text).contains("settings are not imported with --into");
         assertThat(all()).hasSize(2);
     }
 

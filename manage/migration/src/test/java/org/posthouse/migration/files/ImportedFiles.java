@@ -30,6 +30,11 @@ public final class ImportedFiles implements MailSink, ItemSink {
     }
 
     @Override
+    public void settings(String where, RecordFile file) {
+        // Only an owner can tell whether they are valid.
+    }
+
+    @Override
     public void item(String where, VComponent item) {
         items++;
         item.text();

@@ -46,6 +46,11 @@ class MailFilesTest implements MailSink {
     private Path tree;
 
     @Override
+    public void settings(String where, RecordFile file) {
+        throw new AssertionError(where);
+    }
+
+    @Override
     public void folder(List<String> levels, boolean subscribed, long uidValidity, long uidNext) {
         folders.add(String.join("/", levels) + (subscribed ? "" : "!"));
     }

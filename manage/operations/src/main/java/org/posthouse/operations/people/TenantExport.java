@@ -112,6 +112,7 @@ final class TenantExport {
         FileReport report = FileExport.run(mail, only, to, FileExport.Format.MAILDIR, _ -> {});
         String name = LogText.escaped(to.getFileName().toString());
         call.hint(name + ": " + report.messages() + " messages");
+        report.notes().forEach(each -> call.tell(LogText.escaped(name + ": " + each.where() + ": " + each.text())));
         report.skipped().forEach(each -> call.tell(LogText.escaped("Skipped: " + each.where() + ": " + each.text())));
         if (!report.skipped().isEmpty()) {
             call.incomplete("not all mail of " + name + " was exported");

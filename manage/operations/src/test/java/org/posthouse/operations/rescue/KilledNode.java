@@ -41,6 +41,7 @@ import org.posthouse.delivery.rules.SieveScripts;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.Annotation;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.Gate;
 import org.posthouse.mailstore.Mailbox;
@@ -112,6 +113,7 @@ final class KilledNode implements ReplicatedLog {
         deliver("ann@example.org#1", "INBOX", "oldRemoved", 100);
         var outside = new Action.Onward("eve@far.example", "eve@far.example");
         act(new Action.Enqueue(new Action.Deliver("q", List.of(), body("oldQueued", 100), DATE), "", List.of(outside)));
+        act(new Action.Annotate(0, ANN, List.of(new Annotation("/private/vendor/posthouse/labels", "{}"))));
         SieveScripts.change(
                 store,
                 ANN,

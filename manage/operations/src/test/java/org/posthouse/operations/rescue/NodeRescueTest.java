@@ -93,6 +93,9 @@ class NodeRescueTest {
                 .content()
                 .contains("eve@far.example");
         assertThat(all.resolve("users/ann@example.org/sieve/.dovecot.sieve")).hasContent("keep;");
+        assertThat(all.resolve("users/ann@example.org/Maildir/posthouse-records.json"))
+                .content()
+                .contains("sieve-active", "export/metadata/private/vendor/posthouse/labels");
         assertThat(all.resolve("directory.yaml")).content().contains("tenant: acme", "sales@example.org");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(all)))
                 .isEqualTo("rwx------");

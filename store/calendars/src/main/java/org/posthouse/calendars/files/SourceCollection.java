@@ -2,6 +2,7 @@ package org.posthouse.calendars.files;
 
 import java.io.Reader;
 import java.text.Normalizer;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -13,6 +14,7 @@ import org.posthouse.calendars.CollectionId;
 import org.posthouse.calendars.CollectionSettings;
 import org.posthouse.calendars.StoredItem;
 import org.posthouse.mail.UnicodeForms;
+import org.posthouse.mailstore.records.RecordArrival;
 
 /// A calendar or address book that is being imported.
 ///
@@ -22,6 +24,8 @@ import org.posthouse.mail.UnicodeForms;
 public record SourceCollection(CollectionId.Type type, String source, String name, CollectionSettings settings) {
     private static final String TITLE = "{DAV:}displayname";
     private static final int TEXT_CHARS_MAX = 1_000;
+    /// Of a property, as CalDAV reads it.
+    private static final int DEPTH_MAX = 32;
 
     /// What Outlook and servers call a user's own; Google gives it the user's address.
     private static final Pattern USUAL = Pattern.compile("(?iu)|[^\\s@]++@\\S++|default|personal|calendar|kalender"
@@ -83,6 +87,16 @@ public record SourceCollection(CollectionId.Type type, String source, String nam
         return text(settings, TITLE).orElse("");
     }
 
+    /// Refuses imported properties unless each is the element that its key names.
+    ///
+    /// @throws IllegalArgumentException with the reason
+    public static void requireValid(SortedMap<String, String> properties) {
+        var settings = new CollectionSettings(List.of(), properties);
+        for (String key : properties.keySet()) {
+            RecordArrival.require(text(settings, key).isPresent(), "the property " + key + " is invalid");
+        }
+    }
+
     /// A property's text; empty if there is none, or if it is not the element that its key names.
     static Optional<String> text(CollectionSettings settings, String key) {
         String xml = settings.properties().get(key);
@@ -91,6 +105,7 @@ public record SourceCollection(CollectionId.Type type, String source, String nam
         }
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+        factory.setProperty("jdk.xml.maxElementDepth", DEPTH_MAX);
         try {
             var in = factory.createXMLStreamReader(Reader.of(xml));
             in.nextTag();

@@ -27,16 +27,23 @@ public final class RecordKind<T> {
     final String prefix;
     final RecordCodec<T> codec;
     private final RecordRole<T> role;
-    private final int charsMax;
+    private final Extras<T> extras;
+
+    /// What only some kinds declare.
+    private record Extras<T>(
+            int charsMax,
+            RecordTransfer<T> transfer,
+            Map<String, String> example,
+            Optional<RecordRestore.Revival<T>> revival) {}
 
     private RecordKind(
-            Owner owner, String table, String prefix, RecordCodec<T> codec, RecordRole<T> role, int charsMax) {
+            Owner owner, String table, String prefix, RecordCodec<T> codec, RecordRole<T> role, Extras<T> extras) {
         this.owner = owner;
         this.role = role;
         this.table = table;
         this.prefix = prefix;
         this.codec = codec;
-        this.charsMax = charsMax;
+        this.extras = extras;
     }
 
     /// Records of a virtual server that are no user's. Kinds that share a table can be changed atomically.
@@ -78,12 +85,80 @@ public final class RecordKind<T> {
             throw new IllegalArgumentException(table + "/" + name + " is reserved for " + implied + " records");
         }
         String prefix = implied == lifetime ? name : lifetime.marker + name;
-        return new RecordKind<>(owner, table, prefix, codec, role, Integer.MAX_VALUE);
+        var stays = new RecordTransfer.Stays<T>("they belong to this account");
+        return new RecordKind<>(
+                owner, table, prefix, codec, role, new Extras<>(Integer.MAX_VALUE, stays, Map.of(), Optional.empty()));
     }
 
     /// Rejects records whose stored text is longer, with `LIMIT`.
     public RecordKind<T> limit(int chars) {
-        return new RecordKind<>(owner, table, prefix, codec, role, chars);
+        return with(new Extras<>(chars, extras.transfer, extras.example, extras.revival));
+    }
+
+    /// Says how the records get into another account. Every [valued][RecordRole.Valued] kind does.
+    ///
+    /// @param exampleKey and `exampleText`: a valid record as it is stored, in which `{user}` stands for its user
+    public RecordKind<T> transfer(RecordTransfer<T> how, String exampleKey, String exampleText) {
+        return with(new Extras<>(extras.charsMax, how, Map.of(prefix + exampleKey, exampleText), extras.revival));
+    }
+
+    /// Lets a restore bring back those transient records that the store has lost, and not ended.
+    public RecordKind<T> revival(RecordRestore.Revival<T> how) {
+        return with(new Extras<>(extras.charsMax, extras.transfer, extras.example, Optional.of(how)));
+    }
+
+    private RecordKind<T> with(Extras<T> more) {
+        return new RecordKind<>(owner, table, prefix, codec, role, more);
+    }
+
+    public RecordTransfer<T> transfer() {
+        return extras.transfer;
+    }
+
+    /// Returns the example's text by its stored key.
+    public Map<String, String> example() {
+        return extras.example;
+    }
+
+    public Optional<RecordRestore.Revival<T>> revival() {
+        return extras.revival;
+    }
+
+    /// Names the records in results; `""` if nobody would miss them.
+    public String noun() {
+        return switch (role) {
+            case RecordRole.Valued<T> valued -> valued.noun();
+            case RecordRole.Way<T> way -> way.kind().replace('-', ' ');
+            case RecordRole.Data<T> _, RecordRole.Bookkeeping<T> _ -> "";
+        };
+    }
+
+    /// Whether a key of a user's table is this kind's. A name without a final slash has only one record.
+    boolean covers(String storedKey) {
+        return owner == Owner.USER && (prefix.endsWith("/") ? storedKey.startsWith(prefix) : storedKey.equals(prefix));
+    }
+
+    /// Whether a memo of a user's table is a record of this kind that its user would miss. An invalid one is.
+    public boolean holds(String storedKey, String text) {
+        if (!covers(storedKey) || text.isEmpty() || noun().isEmpty()) {
+            return false;
+        }
+        if (VersionedKind.PREFIX.matcher(prefix).matches()) {
+            return !storedKey.equals(prefix)
+                    && parseIfValid(text)
+                            .filter(row -> row instanceof VersionedRecords.Row<?> some && some.removed())
+                            .isEmpty();
+        }
+        return !(extras.transfer instanceof RecordTransfer.Stays<T> stays)
+                || parseIfValid(text).map(stays.matters()::test).orElse(true);
+    }
+
+    Optional<T> parseIfValid(String text) {
+        try {
+            return parse(text);
+        } catch (RuntimeException _) {
+            return Optional.empty(); // Whoever takes the record says that it is invalid.
+        }
     }
 
     public RecordRole<T> role() {
@@ -177,8 +252,9 @@ public final class RecordKind<T> {
     /// A change for [Records#write].
     public Map<String, String> putting(String key, T value) {
         String text = codec.encoder().apply(value);
-        if (text.length() > charsMax) {
-            throw new StoreException(StoreException.Kind.LIMIT, "the record exceeds " + charsMax + " characters");
+        if (text.length() > extras.charsMax) {
+            throw new StoreException(
+                    StoreException.Kind.LIMIT, "the record exceeds " + extras.charsMax + " characters");
         }
         return Map.of(prefix + key, text);
     }

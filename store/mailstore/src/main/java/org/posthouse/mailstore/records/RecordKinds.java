@@ -8,6 +8,9 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.UserIndexes;
@@ -23,6 +26,29 @@ public final class RecordKinds {
 
     public static Stream<RecordKind<?>> found() {
         return FOUND.stream();
+    }
+
+    /// Returns the kind of a key in a user's table, unless that is [RecordRole.Data] or unknown.
+    public static Optional<RecordKind<?>> of(String storedKey) {
+        return found().filter(kind -> kind.covers(storedKey)).findFirst();
+    }
+
+    /// Names the [valued][RecordRole.Valued] kinds that a command leaves behind, as a list for people.
+    public static String nouns(Predicate<RecordKind<?>> left) {
+        return found().filter(kind -> kind.role() instanceof RecordRole.Valued)
+                .filter(left)
+                .map(RecordKind::noun)
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining("; "));
+    }
+
+    /// Returns what copies each kind of content to an heir.
+    public static Stream<RecordRole.Inheritance> inheritances() {
+        return found().flatMap(kind -> kind.role() instanceof RecordRole.Content<?> content
+                        ? Stream.of(content.inheritance())
+                        : Stream.empty())
+                .distinct();
     }
 
     /// Removes what a virtual server keeps by user for those whose mail has been deleted.

@@ -3,6 +3,7 @@ package org.posthouse.mailstore.records;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
+import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Memos;
 import org.posthouse.mailstore.StoreSnapshot;
 
@@ -27,6 +29,15 @@ public final class RecordRestore {
     /// Reads the records that the store has now.
     public interface Present {
         Optional<String> get(String table, String key) throws IOException;
+    }
+
+    /// Decides on a saved transient record that the store lacks.
+    public interface Revival<T> {
+        /// @param inUse whether the store's records are its users' own, and not those of an interrupted restore
+        /// @param millis the latest time that it can be
+        /// @return the writes that bring it back, in their order; none if it has ended
+        List<Action.Remember> revive(String table, T saved, Present live, boolean inUse, long millis)
+                throws IOException;
     }
 
     public RecordRestore(StoreSnapshot live) throws IOException {
@@ -83,6 +94,16 @@ public final class RecordRestore {
                 saved.keySet().removeIf(chosen);
             }
         }
+    }
+
+    /// Returns the writes that bring back one saved record of a kind with a [Revival]; none for any other.
+    public <T> List<Action.Remember> revive(
+            RecordKind<T> kind, String table, Map.Entry<String, String> saved, boolean inUse, long millis)
+            throws IOException {
+        Optional<T> value = kind.revival().flatMap(_ -> kind.parseIfValid(saved.getValue()));
+        return value.isEmpty() || live.get(table, saved.getKey()).isPresent()
+                ? List.of()
+                : kind.revival().orElseThrow().revive(table, value.get(), live, inUse, millis);
     }
 
     private static boolean removed(String row) {

@@ -1,6 +1,8 @@
 package org.posthouse.mailstore.records;
 
+import java.time.InstantSource;
 import java.util.function.Function;
+import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.mailstore.MailStore;
 
 /// What a user's records are to the account: content, a choice, a protection, a way into or out of it, or none of
@@ -25,8 +27,16 @@ public sealed interface RecordRole<T> {
         }
     }
 
-    /// What a user has written or collected.
-    record Content<T>(String noun) implements Valued<T> {}
+    /// What a user has written or collected. An heir gets it.
+    ///
+    /// @param inheritance runs once for all kinds that share it
+    record Content<T>(String noun, Inheritance inheritance) implements Valued<T> {}
+
+    /// Copies a removed user's content to the heir, in the same store. It can be repeated.
+    interface Inheritance {
+        /// @param heir a stored name
+        void copy(MailStore store, DirectoryImage.User removed, String heir, InstantSource clock);
+    }
 
     /// How a user wants the account to behave.
     record Choice<T>(String noun, String madeKey) implements Valued<T> {

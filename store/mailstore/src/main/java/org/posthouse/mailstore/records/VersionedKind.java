@@ -42,6 +42,31 @@ public final class VersionedKind<T> {
         this.recordsMax = recordsMax;
     }
 
+    private VersionedKind(VersionedKind<T> other, RecordKind<VersionedRecords.Row<T>> rows) {
+        this.rows = rows;
+        this.head = other.head;
+        this.log = other.log;
+        this.recordsMax = other.recordsMax;
+    }
+
+    /// See [RecordKind#transfer(RecordTransfer, String, String)]. An importer gets no removed row.
+    ///
+    /// @param exampleJson the value alone
+    public VersionedKind<T> transfer(
+            RecordTransfer<VersionedRecords.Row<T>> how, String exampleKey, String exampleJson) {
+        return new VersionedKind<>(
+                this, rows.transfer(how, exampleKey, "{\"created\":1,\"changed\":1,\"value\":" + exampleJson + "}"));
+    }
+
+    /// Whether a store has a row under a key, or may have had one and forgotten it.
+    public boolean mayHaveHad(RecordRestore.Present live, String userTable, String key) throws IOException {
+        return live.get(userTable, storedKey(key)).isPresent()
+                || VersionedRecords.Head.parse(
+                                        live.get(userTable, storedKey("")).orElse(""))
+                                .floor()
+                        > 0;
+    }
+
     /// The stored text of a record, as a cheap key for caches.
     public Optional<String> text(MailStore store, String user, String key) {
         return store.memos().get(store.memos().tableOf(user), rows.storedKey(key));

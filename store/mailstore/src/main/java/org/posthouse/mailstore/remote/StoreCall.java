@@ -69,7 +69,8 @@ public enum StoreCall {
     HAS_DELIVERY(
             21,
             (store, in, out) -> out.flag(DeliveryRecords.reachedAll(
-                    store, List.of(new Action.Target(in.text(), in.text(), Flags.NONE)), in.text())));
+                    store, List.of(new Action.Target(in.text(), in.text(), Flags.NONE)), in.text()))),
+    METADATA_PAGE(22, StoreCallHandlers::metadata);
 
     /// A page ends with the item that makes it longer than this.
     public static final int PAGE_BYTES = 1 << 20;

@@ -137,6 +137,18 @@ final class StoreCallHandlers {
         }
     }
 
+    static void metadata(MailStore store, ByteReader in, ByteWriter out) {
+        String user = in.text();
+        String after = in.text();
+        out.flag(store.mailboxes(user).stream()
+                .flatMap(folder -> folder.acl().entries().keySet().stream().filter(name -> !name.equals(folder.user())))
+                .anyMatch(name -> !name.startsWith("-")));
+        var own = store.metadata().annotations(0, user).stream()
+                .filter(each -> each.isPrivate() && each.entry().compareTo(after) > 0)
+                .toList();
+        page(own, out, each -> out.text(each.entry()).text(each.value()));
+    }
+
     static void memos(MailStore store, ByteReader in, ByteWriter out) {
         var sorted = store.memos().page(in.text(), in.text(), in.text(), StoreCall.PAGE_ITEMS);
         page(sorted, out, memo -> out.text(memo.getKey()).text(memo.getValue()));

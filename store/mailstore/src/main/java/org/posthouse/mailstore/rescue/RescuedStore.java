@@ -13,8 +13,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.posthouse.mail.Flags;
+import org.posthouse.mailstore.Annotation;
 import org.posthouse.mailstore.Gate;
 import org.posthouse.mailstore.Memos;
+import org.posthouse.mailstore.Metadata;
 import org.posthouse.mailstore.Queued;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreException;
@@ -228,6 +230,9 @@ public final class RescuedStore implements AutoCloseable {
     public UserMail records(String account) {
         Memos memos = new Memos(StoreSource.of(group));
         UserMail.Owner owner = request -> {
+            if (StoreCall.METADATA_PAGE.begins(request)) {
+                return metadata(new ByteReader(ByteBuffer.wrap(request).position(1)));
+            }
             if (!StoreCall.MEMO_PAGE.begins(request)) {
                 return StoreAnswers.refusal(StoreException.Kind.REFUSED, "only records can be read");
             }
@@ -239,6 +244,17 @@ public final class RescuedStore implements AutoCloseable {
         };
         return new UserMail(
                 owner, account, account, Duration.ZERO, group.settings().runtime());
+    }
+
+    /// All entries are in the first page. The rescue itself says that rights in folders are lost.
+    private byte[] metadata(ByteReader in) {
+        List<Annotation> all = new Metadata(StoreSource.of(group)).annotations(0, in.text());
+        ByteWriter out = new ByteWriter().flag(true).flag(false);
+        if (in.text().isEmpty()) {
+            all.stream().filter(Annotation::isPrivate).forEach(each -> out.text(each.entry())
+                    .text(each.value()));
+        }
+        return out.done();
     }
 
     @Override
