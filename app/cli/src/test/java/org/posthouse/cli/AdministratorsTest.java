@@ -492,7 +492,7 @@ class AdministratorsTest {
     @Test
     void theCommandLineIsAudited() {
         type("user add new@example.org --quota 2G --password never-logged");
-        type("user quota new@example.org none");
+        type("user quota new@example.org 0");
         type("quarantine delete --subject nothing");
         assertThat(audit("--who operator", "quarantine delete subject=nothing\n"))
                 .contains("user add address=new@example.org", "users/new@example.org/quotaBytes: 2", "command-line")

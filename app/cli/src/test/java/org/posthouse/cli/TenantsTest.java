@@ -132,13 +132,11 @@ class TenantsTest extends TenantFixture {
     }
 
     @Test
-    void zeroNeverLiftsALimit() throws IOException {
+    void nothingLeavesUnderALimitOfZero() throws IOException {
         String name = tenant("");
         String one = user("one", name);
         String reader = "reader@zebra.example";
         addUsers(one, reader);
-        assertThat(run("user quota " + one + " 0").err()).contains("ambiguous");
-        assertThat(run("tenant limit " + name + " --quota 0GB").err()).contains("ambiguous");
         assertThat(type("user limit " + one + " 0")).contains("no outside recipients");
         assertThat(type("user limit " + one)).containsPattern(one + " +0");
         assertThat(type("config export")).contains("hourly-limit: nothing");

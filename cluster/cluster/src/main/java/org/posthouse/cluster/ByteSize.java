@@ -30,10 +30,6 @@ public record ByteSize(long bytes) {
         if (bytes.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
             throw new IllegalArgumentException("'" + text + "' is too large");
         }
-        if (bytes.longValue() == 0) { // It would be stored as no limit.
-            throw new IllegalArgumentException(
-                    "'" + text + "' is ambiguous; write none for no limit, or a size such as 1kB");
-        }
         return new ByteSize(bytes.longValue());
     }
 

@@ -304,9 +304,7 @@ public final class UserImport {
                 }
                 bareQuotas.add(row.line());
             }
-            // Other servers export 0 for no limit.
-            boolean unlimited = cell.matches("(?i)unlimited|0[0.,]* *([KMGT]I?B?|B|bytes)?");
-            return cell.isEmpty() ? otherwise : ByteSize.parse(unlimited ? "none" : cell);
+            return cell.isEmpty() ? otherwise : ByteSize.parse(cell.equalsIgnoreCase("unlimited") ? "none" : cell);
         }
 
         void aliases() {

@@ -152,13 +152,14 @@ class UserTableTest {
         "'1,5G', 1610612736, 1536 MB",
         "1000000, 1000000, 1000000 bytes",
         "none, 0, none",
+        "0, 0, none",
     })
     void sizesAreTakenAsTheyAreWritten(String typed, long bytes, String shown) {
         assertThat(ByteSize.parse(typed)).isEqualTo(new ByteSize(bytes)).hasToString(shown);
     }
 
     @ParameterizedTest
-    @CsvSource({"-1", "0", "0 GB", "1 PB", "much", "''", "1 GB 2", "99999999999T"})
+    @CsvSource({"-1", "1 PB", "much", "''", "1 GB 2", "99999999999T"})
     void whatIsNoSizeIsSaid(String typed) {
         assertThatThrownBy(() -> ByteSize.parse(typed)).isInstanceOf(IllegalArgumentException.class);
     }
