@@ -38,8 +38,12 @@ public final class CalendarFiles {
 
     private static final int NAME_CHARS_MAX = 255;
     private static final String BOUNDARY = "\r\n--=_file";
-    private static final String HEADER = "Return-Path: <>\r\nMIME-Version: 1.0\r\nSubject: Files of an event\r\n"
-            + "Content-Type: multipart/mixed; boundary=\"=_file\"\r\n";
+    private static final String HEADER = """
+            Return-Path: <>\r
+            MIME-Version: 1.0\r
+            Subject: Files of an event\r
+            Content-Type: multipart/mixed; boundary="=_file"\r
+            """;
     private static final String BASE64 = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
     private static final Pattern CALENDAR_TYPE = Pattern.compile("(?i)text/(x-v)?calendar|application/(x-)?ics");
     private static final List<String> CALENDAR_ENDINGS = List.of(".ics", ".ical", ".icalendar", ".vcs");

@@ -70,8 +70,8 @@ public final class UsageService implements Feature {
     public record Query(String server, List<String> users) {}
 
     /// @param lastLogin in Unix seconds; 0 if none is known
-    /// @param unusedSince without a login: a time at which the account existed already; else, or if none is known,
-    // 0
+    /// @param unusedSince without a login: a time at which the account existed already; else, or if none is
+    ///     known, 0
     public record Figures(
             long bytes,
             long messages,

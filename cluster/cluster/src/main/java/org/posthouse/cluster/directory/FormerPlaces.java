@@ -31,13 +31,6 @@ public final class FormerPlaces {
     /// Begins a reference to a user, before the stored name. Another reference is an address or an LDAP group.
     private static final String USER = "user:";
 
-    /// What a grant is to its other party.
-    private static final Map<Kind, Kind> MIRRORS = Map.of(
-            Kind.TEAM_MEMBER, Kind.HAS_MEMBER,
-            Kind.HAS_MEMBER, Kind.TEAM_MEMBER,
-            Kind.SENDS_AS, Kind.HAS_DELEGATE,
-            Kind.HAS_DELEGATE, Kind.SENDS_AS);
-
     private final ClusterImage image;
     private final DirectoryImage directory;
     private final User user;
@@ -120,11 +113,23 @@ public final class FormerPlaces {
 
     /// Returns the event that leaves a grant with its other party, if that is removed too.
     static Optional<Event> passedOn(DirectoryImage directory, User user, Place place) {
-        Optional<Kind> mirror = Optional.ofNullable(MIRRORS.get(place.kind));
+        Optional<Kind> mirror = mirror(place.kind);
         String other = place.subject.substring(USER.length());
         return mirror.filter(_ -> directory.removed().containsKey(other))
                 .map(kind -> Write.put(TABLE, key(other, kind, USER + user.storedAs()), place.value))
                 .map(write -> new RegistryUpdated(List.of(write), ""));
+    }
+
+    /// What a grant is to its other party.
+    private static Optional<Kind> mirror(Kind kind) {
+        return Optional.ofNullable(
+                switch (kind) {
+                    case TEAM_MEMBER -> Kind.HAS_MEMBER;
+                    case HAS_MEMBER -> Kind.TEAM_MEMBER;
+                    case SENDS_AS -> Kind.HAS_DELEGATE;
+                    case HAS_DELEGATE -> Kind.SENDS_AS;
+                    default -> null;
+                });
     }
 
     private static String key(String owner, Kind kind, String subject) {

@@ -93,7 +93,7 @@ public final class WayService implements Feature {
     /// A command of an active script that sends mail on.
     ///
     /// @param byAdministrator as [SieveScripts#isAdministrators], of the active script and the one that has the
-    // command
+    ///     command
     public record Rule(
             String user, String target, boolean keepsCopy, String place, boolean forbidden, boolean byAdministrator) {}
 
