@@ -282,12 +282,13 @@ class RecordKindsTest extends TenantFixture {
         assertThat(permanent(user)).containsAllEntriesOf(filled);
         String stored = stored(user);
 
-        type("user remove " + user + " --hand-over-to " + heir);
+        String told = told("user remove " + user + " --hand-over-to " + heir);
         Wait.until("the hand-over", () -> !node.image().directory().removed().containsKey(stored));
 
         for (RecordKind<?> kind : valued()) {
             boolean content = kind.role() instanceof RecordRole.Content;
             assertThat(has(heir, kind)).as("whether the heir has %s", kind).isEqualTo(content);
+            assertThat(told.contains(kind.noun())).as("%s in %s", kind, told).isEqualTo(!content);
         }
     }
 

@@ -49,6 +49,8 @@ import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.SendingLimit;
 import org.posthouse.directory.ImportedHash;
 import org.posthouse.directory.UsageService.Figures;
+import org.posthouse.mailstore.records.RecordKinds;
+import org.posthouse.mailstore.records.RecordRole;
 import org.posthouse.migration.ImportCalls;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Done;
@@ -570,7 +572,12 @@ public final class UserOperations {
             String user = Accounts.address(call.control(), address);
             String to = heir.orElse("").isEmpty() ? "" : Accounts.address(call.control(), heir.get());
             Remains mail = keep ? Remains.KEEP : deleteNow ? Remains.DELETE : Remains.HAND_OVER;
-            return call.submit(choices == 0 ? new RemoveUser(user) : new RemoveUser(user, Optional.of(mail), to));
+            Done done = call.submit(choices == 0 ? new RemoveUser(user) : new RemoveUser(user, Optional.of(mail), to));
+            if (heir.isPresent()) {
+                String left = RecordKinds.nouns(kind -> !(kind.role() instanceof RecordRole.Content));
+                call.tell("Not handed over: " + left + ".");
+            }
+            return done;
         }
     }
 
