@@ -136,12 +136,28 @@ public final class NodeRescue {
             counts = counts.plus(new RescueExport(
                             store, other(name), to.resolve("lost+found").resolve(name), report)
                     .run());
+            nameRights(store);
             return store.accounts();
         } catch (UncheckedIOException e) {
             throw e.getCause();
         } catch (RuntimeException e) {
             report.lost(name, "cannot be read: " + e);
             return Set.of();
+        }
+    }
+
+    private void nameRights(RescuedStore store) {
+        Set<Long> granting = store.granting();
+        List<String> shared = new ArrayList<>();
+        for (String account : granting.isEmpty() ? Set.<String>of() : store.accounts()) {
+            store.folders(account, folder -> {
+                if (granting.contains(folder.id())) {
+                    shared.add(account + " " + folder.name());
+                }
+            });
+        }
+        if (!shared.isEmpty()) {
+            report.leftOut("rights in folders", shared);
         }
     }
 

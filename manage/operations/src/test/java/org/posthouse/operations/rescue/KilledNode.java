@@ -39,6 +39,7 @@ import org.posthouse.cluster.directory.ScimTables;
 import org.posthouse.cluster.directory.Tenant;
 import org.posthouse.delivery.rules.SieveScripts;
 import org.posthouse.mail.Flags;
+import org.posthouse.mail.Rights;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Annotation;
@@ -138,7 +139,7 @@ final class KilledNode implements ReplicatedLog {
         deliver(ANN, "INBOX", "flushedLarge", 300_000);
         flush();
         long first = act(new Action.Create(ANN, "../Plans", "")).mailboxId();
-        act(new Action.Create(BOSS, "Secret/Plans", ""));
+        long secret = act(new Action.Create(BOSS, "Secret/Plans", "")).mailboxId();
         act(new Action.Move(inbox, UidSet.of(2), first));
         deliver(ANN, "../Plans", "latePlan", 100);
         long deleted = deliver(ANN, "INBOX", "lateDeleted", 9000).uid();
@@ -146,6 +147,7 @@ final class KilledNode implements ReplicatedLog {
         act(new Action.Remove(inbox, UidSet.of(deleted)));
         act(new Action.StoreFlags(
                 inbox, UidSet.of(1), Action.Change.ADD, new Flags(Flags.SEEN, List.of("work")), OptionalLong.empty()));
+        act(new Action.SetAcl(secret, CARL, Action.Change.ADD, Rights.ALL));
         deliver(CARL, "INBOX", "lateLarge", 300_000);
         deliver(CARL, "INBOX", "lateLast", 9000);
     }

@@ -65,6 +65,7 @@ class NodeRescueTest {
         assertThat(NodeRescue.run(shared.resolve("node"), shared.resolve("out"), _ -> {})
                         .text())
                 .contains("other/vs1/held:boss=acme.example#3", "other/vs1/queue", "removed users: ann@example.org")
+                .contains("Left out: rights in folders: ", "boss@acme.example#3 Secret/Plans")
                 .contains("Left out: link to the SCIM provider: boss@acme.example")
                 .contains("Users: 4. Messages: 161. Events, tasks and contacts: 1.\nNothing was lost to damage, but")
                 .doesNotContain("Lost:", "Note:");

@@ -196,6 +196,11 @@ public final class RescuedStore implements AutoCloseable {
         });
     }
 
+    /// Returns the ids of the folders in which others than their owner have rights.
+    public Set<Long> granting() {
+        return new Metadata(StoreSource.of(group)).granting();
+    }
+
     public void messages(Folder folder, Taker<Message> taker) {
         rows.forEach(Keys.ofMailbox(Keys.MESSAGE, folder.id), (key, value) -> {
             long uid = Keys.uidOfMessage(key);
