@@ -50,7 +50,6 @@ import org.posthouse.cluster.directory.SendingLimit;
 import org.posthouse.directory.ImportedHash;
 import org.posthouse.directory.UsageService.Figures;
 import org.posthouse.mailstore.records.RecordKinds;
-import org.posthouse.mailstore.records.RecordRole;
 import org.posthouse.migration.ImportCalls;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Done;
@@ -574,8 +573,7 @@ public final class UserOperations {
             Remains mail = keep ? Remains.KEEP : deleteNow ? Remains.DELETE : Remains.HAND_OVER;
             Done done = call.submit(choices == 0 ? new RemoveUser(user) : new RemoveUser(user, Optional.of(mail), to));
             if (heir.isPresent()) {
-                String left = RecordKinds.nouns(kind -> !(kind.role() instanceof RecordRole.Content));
-                call.tell("Not handed over: " + left + ".");
+                call.tell("Not handed over: " + RecordKinds.notInherited() + ".");
             }
             return done;
         }

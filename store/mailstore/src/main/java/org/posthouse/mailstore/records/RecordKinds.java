@@ -43,6 +43,11 @@ public final class RecordKinds {
                 .collect(Collectors.joining("; "));
     }
 
+    /// Names the kinds that an heir does not get.
+    public static String notInherited() {
+        return nouns(kind -> !(kind.role() instanceof RecordRole.Content));
+    }
+
     /// Returns what copies each kind of content to an heir.
     public static Stream<RecordRole.Inheritance> inheritances() {
         return found().flatMap(kind -> kind.role() instanceof RecordRole.Content<?> content
