@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.posthouse.agent.FormatHold;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.directory.ForwardPolicy;
 import org.posthouse.jmap.protocol.Ids;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.StatusQuery;
@@ -163,7 +164,8 @@ class ReleasedTest extends ReleasedFixture {
         "4a3812d1, 28",
         "6f1a96c4, 28",
         "aa305571, 29",
-        "91a7b1f5, 29"
+        "91a7b1f5, 29",
+        "33fcb0be, 30"
     })
     void aFullSampleOpensInPlaceAndContinuesItsBackup(String commit, int level) throws Exception {
         ClusterFolder folder = unpack(commit);
@@ -217,6 +219,21 @@ class ReleasedTest extends ReleasedFixture {
         String restore = "restore mailbox sue@example.org --in-place --from " + backupAndKey();
         ReleasedCalendars.assertSettingsKeptAndRestored(
                 https, () -> Typed.on(POSTHOUSE, folder.dir(), restore).done());
+    }
+
+    @Test
+    void anAdministratorsForwardServesALeaverAndARemovedUserKeepsHisPlaces() throws Exception {
+        ClusterFolder folder = unpack("33fcb0be");
+        ClusterControl control = start(folder);
+        assertThat(ForwardPolicy.inForce(control.wholeImage().directory(), "liv@example.org"))
+                .isPresent();
+        assertThat(Typed.on(POSTHOUSE, folder.dir(), "user restore rex@example.org")
+                        .done())
+                .contains("also back: hourly limit, membership of former@example.org");
+        assertShown(folder, """
+                out-of-office show liv@example.org --json | "state" : "on"
+                user limit rex@example.org --json | -1
+                """);
     }
 
     @Test
