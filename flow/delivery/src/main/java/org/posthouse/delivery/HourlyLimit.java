@@ -16,7 +16,6 @@ import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.SendingLimit;
 import org.posthouse.cluster.directory.Tenants;
 import org.posthouse.cluster.directory.UserLanguages;
-import org.posthouse.delivery.journal.JournalRules;
 import org.posthouse.directory.Directory;
 import org.posthouse.directory.Redirect;
 import org.posthouse.mail.SystemMail;
@@ -123,7 +122,7 @@ public final class HourlyLimit {
                 .or(() -> Addresses.canonical(message.sender()))
                 .orElse("");
         List<Action.Onward> outside = message.onward().stream()
-                .filter(each -> !JournalRules.isArchive(each) && leaves(image, account, each))
+                .filter(each -> !each.attributes().has(Attributes.JOURNAL) && leaves(image, account, each))
                 .toList();
         int limit = image.hourlyLimit(account);
         if (outside.isEmpty() || limit == 0 || account.isEmpty()) {

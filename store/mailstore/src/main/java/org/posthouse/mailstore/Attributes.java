@@ -59,6 +59,9 @@ public record Attributes(SortedMap<String, String> all) {
     /// A flag of a recipient: the header does not show the alias that it was sent to.
     public static final String BLIND = "blind";
 
+    /// Of a queued recipient that is an archive: the scope of its journal rule.
+    public static final String JOURNAL = "journal";
+
     /// Of a recipient that was replaced before it was queued: the name by which a repeat knows it.
     public static final String STANDS_FOR = "stands-for";
 

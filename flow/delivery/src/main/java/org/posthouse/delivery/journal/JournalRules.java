@@ -23,7 +23,7 @@ public record JournalRules(ClusterImage image) {
     public static final String CLUSTER = "*";
 
     /// An attribute of a queued recipient that is an archive: the scope of its rule.
-    public static final String SCOPE = "journal";
+    public static final String SCOPE = Attributes.JOURNAL;
 
     public static boolean isArchive(Action.Onward recipient) {
         return recipient.attributes().has(SCOPE);

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.posthouse.calendars.StoredItem;
@@ -103,13 +103,13 @@ final class RescuedSafeguards {
 
     /// @param exported the image as the configuration files have it
     void nameTheRest(ClusterImage exported) {
-        SortedMap<String, SortedSet<String>> rest = new TreeMap<>();
+        SortedMap<String, Set<String>> rest = new TreeMap<>();
         Optional<Integer> whole = exportHash(exported);
         TableKinds.in(image.registry())
                 .filter(kind -> kind.nature() != TableKind.Nature.NOTE && !Safeguards.carries(kind))
                 .filter(kind -> exportHash(without(exported, kind)).equals(whole))
                 .forEach(kind -> {
-                    SortedSet<String> owners = owners(kind);
+                    Set<String> owners = owners(kind);
                     if (!owners.isEmpty() || kind.owner() != TableKind.Owner.USER) {
                         rest.computeIfAbsent(kind.noun(), _ -> new TreeSet<>()).addAll(owners);
                     }
@@ -123,8 +123,8 @@ final class RescuedSafeguards {
         }
     }
 
-    private SortedSet<String> owners(TableKind kind) {
-        SortedSet<String> owners = new TreeSet<>();
+    private Set<String> owners(TableKind kind) {
+        Set<String> owners = new TreeSet<>();
         for (Map.Entry<String, Registry.Entry> entry :
                 image.registry().table(kind.name()).entrySet()) {
             String owner = kind.ownerOf(entry.getKey());
