@@ -12,6 +12,7 @@ fetchmail)
     fetchmail --pidfile pid --flush
     ;;
 getmail)
+    # getmail misses the end of a command that ends before it has begun to wait.
     cat > getmailrc <<END
 [retriever]
 type = SimplePOP3SSLRetriever
@@ -23,7 +24,7 @@ password = secret
 [destination]
 type = MDA_external
 path = /bin/sh
-arguments = ("-c", "cat >> '$PWD/mail'")
+arguments = ("-c", "cat >> '$PWD/mail'; sleep 1")
 allow_root_commands = true
 END
     for then in --dont-delete --delete; do
