@@ -20,7 +20,7 @@ import org.posthouse.mailstore.Queued;
 record Journaling(Postmaster postmaster, ClusterImage image) {
     /// What to queue in place of an archive among a message's recipients; empty if the message can be sent as it is.
     Optional<Action.Enqueue> replacement(Queued message, Action.Onward archive) throws IOException {
-        String scope = archive.attributes().get(JournalRules.SCOPE).orElseThrow();
+        String scope = archive.attributes().get(Attributes.JOURNAL).orElseThrow();
         if (Redirect.is(archive.user())) {
             String id = Expansion.id(message.deliveryId(), archive.user());
             try (InputStream top = open(message);
@@ -61,7 +61,7 @@ record Journaling(Postmaster postmaster, ClusterImage image) {
         if (message.attributes().has(Attributes.REQUIRE_TLS)) {
             attributes = attributes.with(Attributes.REQUIRE_TLS);
         }
-        Action.Onward archive = new Action.Onward(to, to, Attributes.NONE.with(JournalRules.SCOPE, scope));
+        Action.Onward archive = new Action.Onward(to, to, Attributes.NONE.with(Attributes.JOURNAL, scope));
         return new DeliveryPlan(id, "", List.of(), List.of(archive), attributes, message.stamp())
                 .entry(postmaster.body(content));
     }

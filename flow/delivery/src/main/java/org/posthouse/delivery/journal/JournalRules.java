@@ -22,11 +22,8 @@ public record JournalRules(ClusterImage image) {
     public static final String TABLE = UserMentions.JOURNAL;
     public static final String CLUSTER = "*";
 
-    /// An attribute of a queued recipient that is an archive: the scope of its rule.
-    public static final String SCOPE = Attributes.JOURNAL;
-
     public static boolean isArchive(Action.Onward recipient) {
-        return recipient.attributes().has(SCOPE);
+        return recipient.attributes().has(Attributes.JOURNAL);
     }
 
     public Set<String> scopes() {
@@ -72,7 +69,7 @@ public record JournalRules(ClusterImage image) {
                         archive,
                         new Redirect(Redirect.Kind.JOURNAL, archive).name(),
                         envelope.asAttributes()
-                                .with(SCOPE, scopeByArchive.get(archive))
+                                .with(Attributes.JOURNAL, scopeByArchive.get(archive))
                                 .with(Dsn.NOTIFY, "NEVER")))
                 .toList();
     }
