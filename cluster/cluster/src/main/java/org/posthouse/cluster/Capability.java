@@ -18,6 +18,8 @@ public enum Capability {
     QUEUE_STEPS(30),
     /// An OAuth client may have a certificate in place of a secret.
     CLIENT_CERTIFICATES(30),
+    /// Nodes wipe their files on request, and know what has been erased.
+    ERASURE(30),
     /// The image leaves out none of the values of [EarlierDefaults].
     WRITTEN_DEFAULTS(30);
 

@@ -258,6 +258,11 @@ public final class MailSettings {
             "14",
             number("days from 0 (off) to 999", "0|[1-9]\\d{0,2}").also("off", "0"),
             "How long mail that users delete can be undeleted.");
+    public static final Setting<Integer> ERASURE_DAYS = add(
+            "erasure-days",
+            "30",
+            number("days from 2 to 999", "[2-9]|[1-9]\\d{1,2}"),
+            "How long it may take until what is finally deleted has left every file of every node.");
     public static final Setting<List<Integer>> QUOTA_WARNINGS = add(
             "quota-warnings",
             "",

@@ -25,6 +25,11 @@ public interface Feature {
         return List.of();
     }
 
+    /// Returns the steps that take deleted data out of files which the feature keeps outside the store.
+    default List<WipeStep> wipeSteps() {
+        return List.of();
+    }
+
     /// Runs once the node has started, before the feature's first tick.
     default void start() throws IOException {}
 
