@@ -12,6 +12,7 @@ import org.posthouse.cluster.offers.NewsOffer;
 import org.posthouse.cluster.recovery.CopyRepair;
 import org.posthouse.cluster.recovery.ForkedMoves;
 import org.posthouse.cluster.tables.BackupStatus;
+import org.posthouse.cluster.tables.ErasedUsers;
 import org.posthouse.cluster.tables.LegalHolds;
 import org.posthouse.cluster.tables.MovingUsers;
 import org.posthouse.cluster.tables.RegistryQuotas;
@@ -34,6 +35,9 @@ public final class ClusterTables implements TableKind.Declarations {
 
     public static final TableKind DISPLACED =
             TableKind.ofCluster("displaced", Restore.ALWAYS).holdingNotes();
+
+    public static final TableKind ERASED_USERS =
+            TableKind.ofCluster(ErasedUsers.TABLE, Restore.ALWAYS).holdingNotes();
 
     public static final TableKind MOVES = TableKind.ofCluster(MailMove.TABLE, Restore.NEVER);
 
