@@ -254,13 +254,9 @@ public final class ClusterControl implements AutoCloseable {
                         + ". It may still complete. Status:\n" + last);
     }
 
-    /// Waits until a virtual server is online on that node.
+    /// Waits for an accepted move; see [MoveWatch].
     public void awaitMove(Duration within, String name, String node) throws IOException {
-        await(within, "the move of " + name + " to " + node, status -> {
-            JsonNode now = virtualServer(status, name);
-            return now.path("owner").asText().equals(node)
-                    && now.path("state").asText().equals("online");
-        });
+        await(within, "the move of " + name + " to " + node, new MoveWatch(name, node, this::image));
     }
 
     /// Waits until every virtual server is online, by what the nodes say alone.
