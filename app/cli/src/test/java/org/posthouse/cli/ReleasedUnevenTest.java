@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.GroupState;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.testkit.ImapClient;
@@ -69,12 +70,18 @@ class ReleasedUnevenTest extends ReleasedFixture {
                 .containsAll(before.properties());
     }
 
+    /// The node becomes the only possible owner: else any pause of this process could let the heir serve in its place.
     private void assertServedBy(String node, ClusterFolder folder, ClusterControl control, JsonNode mail)
             throws Exception {
-        if (!control.newest().virtualServers().getFirst().owner().equals(node)) {
-            done(folder, "move vs1 " + node);
-        }
-        control.awaitMove(Wait.PATIENCE, "vs1", node);
+        done(folder, "group prop vs1 preferred-owners=" + node);
+        done(folder, "group prop vs1 possible-owners=" + node);
+        done(folder, "move vs1 " + node);
+        var _ = control.awaitReport(
+                Wait.PATIENCE,
+                server -> server.owner().equals(node)
+                        && server.heir().isEmpty()
+                        && server.move().isEmpty()
+                        && server.state() == GroupState.ONLINE);
         assertMail(mail, "");
     }
 }

@@ -101,7 +101,8 @@
 /// Read in its source or seen in our tests; each of these is handled here unless it says otherwise.
 /// - Opening a group whose folder is missing formats a new one, which could vote. Hence [GroupFolder.State].
 /// - After a pause of the process of 60 s a server closes all its groups, and after a short one every leader steps
-///   down; both set out of reach ([RatisProperties]). Who was replaced meanwhile hears so from the group.
+///   down; both set out of reach ([RatisProperties]). A leader still steps down if no majority has answered within
+///   the longest election timeout, even if its own pause is the cause; that is not handled.
 /// - A server that is told to install a snapshot before its log is open may hear no leader any more; [SharedRpc] lets
 ///   nobody call it before it has started.
 /// - An entry that gets its place in the log just as leadership is handed over makes the target's log too short to be
