@@ -12,6 +12,7 @@ import org.posthouse.account.AccountCaller;
 import org.posthouse.account.Journal;
 import org.posthouse.account.MailAccount;
 import org.posthouse.account.values.MethodException;
+import org.posthouse.account.values.SendingQuota;
 import org.posthouse.activesync.protocol.PhoneRequest;
 import org.posthouse.mail.Hashing;
 import org.posthouse.mailstore.CommandId;
@@ -68,7 +69,7 @@ public record PhoneCall(
         return fits(bytes, quotaForSending());
     }
 
-    /// What is sent may exceed the quota by the largest message, as a delivery in flight may. 0 is no limit.
+    /// Returns the user's [SendingQuota]; 0 for no limit.
     public long quotaForSending() {
         long quota = services.quotas().applyAsLong(user());
         long reserve = services.sending()
@@ -76,7 +77,7 @@ public record PhoneCall(
                 .get()
                 .map(Submitter::sizeBytesMax)
                 .orElse(0L);
-        return quota == 0 ? 0 : Math.max(quota, quota + reserve); // The sum may overflow.
+        return SendingQuota.bytesMax(quota, reserve);
     }
 
     private boolean fits(long bytes, long max) {

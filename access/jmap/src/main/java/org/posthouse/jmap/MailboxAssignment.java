@@ -5,10 +5,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.posthouse.account.MailAccount;
 import org.posthouse.account.index.AccountMailbox;
 import org.posthouse.account.values.JmapLimits;
 import org.posthouse.account.values.Keywords;
+import org.posthouse.account.values.SendingQuota;
 import org.posthouse.account.values.SetError;
 import org.posthouse.folders.PublicFolders;
 import org.posthouse.mail.Flags;
@@ -20,6 +22,8 @@ public final class MailboxAssignment {
     private static final int KEYWORDS_MAX = 100;
     /// As the store takes them.
     private static final int KEYWORD_CHARS_MAX = 100;
+    /// An email must be stored before it can be submitted, and clients store it in a mailbox with one of these roles.
+    private static final Set<String> SENDING_ROLES = Set.of("drafts", "sent");
 
     private final Call call;
     private final MailAccount account;
@@ -97,7 +101,7 @@ public final class MailboxAssignment {
             }
             for (PublicFolders.Quota quota : quotas(folders, mailbox)) {
                 more.merge(quota.root(), bytes, Long::sum);
-                free.put(quota.root(), quota.bytesMax() - quota.usedBytes());
+                free.merge(quota.root(), quota.bytesMax() - quota.usedBytes(), Math::min);
             }
         }
         for (AccountMailbox mailbox : to.isEmpty() ? to : from) {
@@ -115,6 +119,9 @@ public final class MailboxAssignment {
             return folders.quotas(mailbox.mailbox().name());
         }
         long max = account.communal() ? 0 : call.quotaBytes(account.owner());
+        if (account.personal() && SENDING_ROLES.contains(mailbox.role())) {
+            max = SendingQuota.bytesMax(max, call.sizes().messageBytesMax());
+        }
         return max == 0
                 ? List.of()
                 : List.of(new PublicFolders.Quota(

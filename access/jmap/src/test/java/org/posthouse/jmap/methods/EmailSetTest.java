@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.posthouse.account.values.SizeLimits;
 import org.posthouse.folders.FolderChanges;
 import org.posthouse.folders.FolderRole;
 import org.posthouse.folders.FolderSettings;
@@ -225,11 +226,33 @@ class EmailSetTest extends WritingFixture {
         String id = ann.receive("Subject: a\n\n" + "b".repeat(500));
         String trash = ann.mailboxId("Trash");
         fixture.quota(ann.address(), 600);
-        assertThat(tryDraft(TEXT).at("/notCreated/d/type").asText()).isEqualTo("overQuota");
+        assertThat(ann.refusals("Email/set", "{create: {d: {mailboxIds: {%s: true}, " + TEXT + "}}}", trash))
+                .containsExactly("overQuota");
         assertThat(update(id, "'mailboxIds/" + trash + "': true").findValuesAsText("type"))
                 .containsExactly("overQuota");
         assertThat(update(id, "mailboxIds: {" + trash + ": true}").get("updated"))
                 .hasSize(1);
+    }
+
+    @Test
+    void aFullAccountCanStillSendWithinTheLargestMessage() {
+        writing.blobs().sizes(() -> SizeLimits.of(2000));
+        ann.call("Mailbox/set", "{create: {d: {name: 'Drafts', role: 'drafts'}, s: {name: 'Sent', role: 'sent'}}}");
+        var _ = ann.receive("Subject: a\n\n" + "b".repeat(700));
+        fixture.quota(ann.address(), 600);
+        String body = "textBody: [{partId: 't'}], bodyValues: {t: {value: '" + "word ".repeat(180) + "'}}";
+        String both = "{create: {d: {mailboxIds: {%s: true, %s: true}, " + TEXT + "}}}";
+        assertThat(ann.refusals("Email/set", both, ann.mailboxId("INBOX"), ann.mailboxId("Drafts")))
+                .containsExactly("overQuota");
+
+        String id = draft("subject: 'first', " + body);
+        assertThat(update(id, "mailboxIds: {" + ann.mailboxId("Sent") + ": true}")
+                        .get("updated"))
+                .hasSize(1);
+        assertThat(tryDraft("subject: 'second', " + body)
+                        .at("/notCreated/d/type")
+                        .asText())
+                .isEqualTo("overQuota");
     }
 
     @Test
