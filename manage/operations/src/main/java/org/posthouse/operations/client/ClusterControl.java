@@ -254,9 +254,9 @@ public final class ClusterControl implements AutoCloseable {
                         + ". It may still complete. Status:\n" + last);
     }
 
-    /// Waits for an accepted move; see [MoveWatch].
+    /// Waits for an accepted move; see [MoveOutcome].
     public void awaitMove(Duration within, String name, String node) throws IOException {
-        await(within, "the move of " + name + " to " + node, new MoveWatch(name, node, this::image));
+        await(within, "the move of " + name + " to " + node, new MoveOutcome(name, node, this::image));
     }
 
     /// Waits until every virtual server is online, by what the nodes say alone.

@@ -10,7 +10,7 @@ import org.posthouse.cluster.VirtualServer;
 
 /// Follows an accepted move until the virtual server is online on its target. Fails, with the reason, as soon as it is
 /// no longer on its way there: the move was given up, or a failover has followed it.
-record MoveWatch(String server, String target, Images images) implements ClusterControl.Condition {
+record MoveOutcome(String server, String target, Images images) implements ClusterControl.Condition {
     /// Reads the newest image.
     interface Images {
         ClusterImage newest() throws IOException;

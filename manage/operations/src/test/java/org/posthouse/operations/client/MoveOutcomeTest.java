@@ -18,11 +18,11 @@ import org.posthouse.cluster.change.Event;
 import org.posthouse.formats.JsonMappers;
 
 /// How `move` waits, here for vs1 to go from n2 to n1.
-class MoveWatchTest {
+class MoveOutcomeTest {
     private static final Event STARTED = new Event.MoveStarted("vs1", "n1", "an operator asked for it");
 
     private ClusterImage image = ClusterImage.EMPTY;
-    private MoveWatch watch = new MoveWatch("vs1", "n1", () -> image);
+    private MoveOutcome watch = new MoveOutcome("vs1", "n1", () -> image);
 
     @BeforeEach
     void startMove() {
@@ -70,7 +70,7 @@ class MoveWatchTest {
 
     @Test
     void waitsWhileThereIsNoCoordinator() throws IOException {
-        watch = new MoveWatch("vs1", "n1", () -> {
+        watch = new MoveOutcome("vs1", "n1", () -> {
             throw new IOException("no coordinator");
         });
         assertThat(holds("n2", "online", "")).isFalse();
