@@ -286,7 +286,7 @@ final class NodeFeatures {
     }
 
     private void addAdministration(PeerIdentity identity) throws IOException {
-        features.add(new ComplianceFeature(node, imap::texts));
+        features.add(new ComplianceFeature(node, imap::texts, features::eraseSteps));
         features.add(new UndoFeature(node, Identities.KIND));
         features.addLate(new BackupFeature(node, secrets, keyFiles::allKeys, keyFiles::keep));
         features.addLate(new ProbeCall(node, setup, listen, egress, signing));

@@ -3,6 +3,7 @@ package org.posthouse.admin;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -34,6 +35,8 @@ import org.slf4j.LoggerFactory;
 /// changes and denials have a shelf of their own, and so has what lesser roles do: no flood of theirs pushes out what
 /// the cluster's administrators did.
 public final class Audit {
+    public static final Duration KEPT = AuditFiles.KEPT;
+
     /// Of each shelf, on each node.
     public static final long SHELF_BYTES_MAX = 64 << 20;
 

@@ -212,6 +212,11 @@ final class LocalStore implements MailStore {
     }
 
     @Override
+    public void dropExpunged(Duration deadline) {
+        store().dropExpunged(deadline);
+    }
+
+    @Override
     public StoreSource source() {
         return source;
     }

@@ -6,7 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.posthouse.cluster.MailMove;
+import org.posthouse.feature.EraseStep;
 import org.posthouse.feature.Feature;
 import org.posthouse.feature.LocalNode;
 import org.posthouse.feature.OwnerCalls;
@@ -23,26 +25,37 @@ public final class ComplianceFeature implements Feature {
 
     private final LocalNode node;
     private final Function<String, Optional<FullText>> texts;
+    private final Erasures erasures;
+    private final Supplier<List<EraseStep>> steps;
     private final Map<String, Running> running = new ConcurrentHashMap<>();
 
     private record Running(MailStore store, Epoch epoch, ComplianceJobs jobs) {}
 
     /// @param texts finds this node's text index of a storage group
-    public ComplianceFeature(LocalNode node, Function<String, Optional<FullText>> texts) {
+    /// @param steps lists those of all features
+    public ComplianceFeature(
+            LocalNode node, Function<String, Optional<FullText>> texts, Supplier<List<EraseStep>> steps) {
+        this.erasures = new Erasures(node);
+        this.steps = steps;
         this.node = node;
         this.texts = texts;
     }
 
     @Override
     public List<Offer> calls() {
-        return List.of(OwnerCalls.answer(
-                node, ComplianceCall.CALL, (owned, call) -> call.request().run(jobs(owned.server(), owned.store()))));
+        return List.of(
+                Erasures.START.answeredBy((_, order) -> erasures.start(order)),
+                OwnerCalls.answer(
+                        node,
+                        ComplianceCall.CALL,
+                        (owned, call) -> call.request().run(jobs(owned.server(), owned.store()))));
     }
 
     @Override
     public List<Tick> ticks() {
         return List.of(
                 new Tick("compliance", EVERY, this::offerJobs),
+                new Tick("erasures", EVERY, erasures::follow),
                 new Tick("removed-mail", EVERY, new RemovedMail(node)::settleDue));
     }
 
@@ -54,17 +67,28 @@ public final class ComplianceFeature implements Feature {
                         .all()
                         .filter(job -> !job.finished() && job.order().users().contains(user))
                         .map(job -> "removal " + job.order().id())
-                        .findFirst());
+                        .findFirst()
+                        .or(() -> erasures.unfinished().stream()
+                                .filter(each -> each.phase() == Erasure.Phase.REMOVING)
+                                .filter(each ->
+                                        each.target().orElseThrow().users().contains(user))
+                                .map(each -> "erasure " + each.id())
+                                .findFirst()));
     }
 
     private void offerJobs() {
         for (String group : node.image().virtualServers().keySet()) {
             try {
-                node.store(group).ifPresentOrElse(store -> jobs(group, store).tick(), () -> running.remove(group));
+                node.store(group).ifPresentOrElse(store -> tick(jobs(group, store)), () -> running.remove(group));
             } catch (StoreException _) {
                 running.remove(group); // The virtual server has just been lost.
             }
         }
+    }
+
+    private void tick(ComplianceJobs jobs) {
+        jobs.tick();
+        jobs.offer(new ErasureJob(jobs, erasures, steps));
     }
 
     /// Returns the jobs of the store's present epoch, since what they remember is stale after a change of owner.

@@ -30,6 +30,12 @@ public final class ComplianceJobs {
         runner.offer(REMOVALS, removals);
     }
 
+    void offer(ErasureJob erasing) {
+        if (erasing.isDue()) {
+            runner.offer("erasures", erasing);
+        }
+    }
+
     void start(MailRemoval.Order order) {
         removals.start(order);
         runner.wake(REMOVALS);

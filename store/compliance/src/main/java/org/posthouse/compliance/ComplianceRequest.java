@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.posthouse.calendars.DeletedItems;
 import org.posthouse.calendars.UserCollections;
+import org.posthouse.link.call.CallRefusedException;
 import org.posthouse.mailstore.Usage;
 import org.posthouse.mailstore.remote.DeletedMail;
 
@@ -99,7 +100,10 @@ public sealed interface ComplianceRequest<R> {
 
     record CancelRemoval(String id) implements ComplianceRequest<MailRemoval.Summary[]> {
         @Override
-        public MailRemoval.Summary[] run(ComplianceJobs jobs) {
+        public MailRemoval.Summary[] run(ComplianceJobs jobs) throws IOException {
+            if (Erasures.TABLE.get(jobs.server.image(), id).isPresent()) {
+                throw new CallRefusedException(CallRefusedException.Reason.INVALID, "an erasure cannot be cancelled");
+            }
             jobs.removals.cancel(id);
             return jobs.removals.summaries();
         }

@@ -19,6 +19,7 @@ public record MailQuery(
         long bytesMin,
         Set<String> ids) {
     public static final MailQuery ALL = ofIds(Set.of());
+    static final MailQuery NONE = ofIds(Set.of("-"));
 
     /// A text in any of some header fields.
     public record Field(List<String> names, String text) {}

@@ -1,6 +1,7 @@
 package org.posthouse.compliance;
 
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -54,9 +55,12 @@ public record MailRemoval(
         return phase != Phase.RUNNING;
     }
 
+    /// Without its users and conditions, which may quote the mail.
     MailRemoval ended(Phase how, long more) {
+        var nobody = new UserSet(Set.of(), Set.of());
+        var bare = new Order(order.id, order.by, order.seconds, nobody, MailQuery.NONE, order.permanent);
         return new MailRemoval(
-                order, how, step, pass, position, new TreeMap<>(), List.of(), removed + more, 0, unreadable);
+                bare, how, step, pass, position, new TreeMap<>(), List.of(), removed + more, 0, unreadable);
     }
 
     Summary summary() {

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -67,6 +68,18 @@ final class MailRemovals implements BackgroundJob {
 
     synchronized void cancel(String id) {
         job(id).advance(state -> state.ended(Phase.CANCELLED, 0));
+    }
+
+    Optional<MailRemoval> find(String id) {
+        return records.get(id);
+    }
+
+    /// Takes the search texts out of the finished removals of earlier releases.
+    synchronized void forgetConditions() {
+        records.all()
+                .filter(job -> job.finished() && !job.order().query().equals(MailQuery.NONE))
+                .toList()
+                .forEach(job -> records.put(job.order().id(), job.ended(job.phase(), 0)));
     }
 
     MailRemoval.Summary[] summaries() {

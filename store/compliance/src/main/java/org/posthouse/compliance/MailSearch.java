@@ -44,6 +44,7 @@ public final class MailSearch extends PagedScan {
     /// Matches that a page picks for its list when it ends. A longer list takes short pages with every match.
     private static final int CHOSEN_MAX = 1000;
 
+    private static final List<String> NOTED_FIELDS = List.of("From", "To", "Subject", "Message-ID");
     private static final Pattern ID = Pattern.compile("(\\d{1,18})-\\d+");
 
     private final OwnedServer server;
@@ -299,6 +300,28 @@ public final class MailSearch extends PagedScan {
             }
         }
         return true;
+    }
+
+    /// Whether a message that is in no folder meets the conditions on its size and content.
+    boolean matches(long bodyId) {
+        boolean[] found = {fields.isEmpty() && texts.isEmpty() && query.bytesMin() == 0};
+        if (!found[0]) {
+            read(new Item(0, 0, 0, 0, bodyId), message -> {
+                long size = message.body().length();
+                found[0] = size >= query.bytesMin() && matches(message, new Item(0, 0, 0, size, bodyId));
+            });
+        }
+        return found[0];
+    }
+
+    /// Whether some header fields alone meet them.
+    boolean matches(byte[] header) {
+        Headers headers = Headers.of(header);
+        return query.bytesMin() == 0
+                && fields.stream().allMatch(field -> field.names.stream().anyMatch(name -> field.isIn(headers, name)))
+                && query.texts().stream()
+                        .map(text -> new FieldTest(NOTED_FIELDS, new Needle(text), null, WholeAddress.of(text)))
+                        .allMatch(test -> test.names.stream().anyMatch(name -> test.isIn(headers, name)));
     }
 
     private static String field(OpenMessage message, String name) throws IOException {

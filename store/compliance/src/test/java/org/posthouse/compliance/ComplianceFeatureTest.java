@@ -37,7 +37,7 @@ class ComplianceFeatureTest extends WithHost {
 
     @BeforeEach
     void open() {
-        feature = new ComplianceFeature(host, _ -> Optional.empty());
+        feature = new ComplianceFeature(host, _ -> Optional.empty(), List::of);
         feature.calls().forEach(offer -> offer.register(services));
     }
 

@@ -152,7 +152,7 @@ final class MailRemovalsTest extends WithHost {
 
     @Test
     void aRemovalHoldsBackTheMovesOfItsUsersUntilItEnds() {
-        var feature = new ComplianceFeature(host, _ -> Optional.empty());
+        var feature = new ComplianceFeature(host, _ -> Optional.empty(), List::of);
         MailMove ann = MailMove.waiting(ANN.storedAs(), "", ANN.address(), "vs1", "vs2", 0);
         MailMove bob = MailMove.waiting(BOB.storedAs(), "", BOB.address(), "vs1", "vs2", 0);
         MailRemovals removals = start("a1");

@@ -30,6 +30,11 @@ public interface Feature {
         return List.of();
     }
 
+    /// Returns the steps that delete what the feature keeps in a store of erased mail or an erased person.
+    default List<EraseStep> eraseSteps() {
+        return List.of();
+    }
+
     /// Runs once the node has started, before the feature's first tick.
     default void start() throws IOException {}
 

@@ -76,6 +76,7 @@ import org.posthouse.operations.people.UserOperations;
 import org.posthouse.operations.settings.SettingsOperations;
 import org.posthouse.operations.store.ActivityOperations;
 import org.posthouse.operations.store.BackupOperations;
+import org.posthouse.operations.store.EraseOperations;
 import org.posthouse.operations.store.FolderMoveOperations;
 import org.posthouse.operations.store.FolderOperations;
 import org.posthouse.operations.store.GroupRecoveryOperations;
@@ -156,6 +157,7 @@ public final class OperationCatalog {
             HoldOperations.class,
             IncidentOperations.class,
             MailOperations.class,
+            EraseOperations.class,
             QuarantineOperations.class,
             RecallOperations.class,
             RestoreOperations.class,

@@ -102,7 +102,7 @@ public final class MailOperations {
     /// @param skipped users who may do more than the caller
     /// @param messages the newest, up to `--max`
     public record Found(long count, long bytes, int users, List<String> skipped, List<Match> messages)
-            implements Outcome {
+            implements Outcome, EraseOperations.Outcome {
         @Override
         public String toString() {
             TextTable table = new TextTable("USER", "ID", "FOLDER", "RECEIVED", "FROM", "SUBJECT");
@@ -143,7 +143,7 @@ public final class MailOperations {
     }
 
     /// What a search covers besides users' folders.
-    private enum Besides {
+    enum Besides {
         NOTHING,
         HELD,
         DELETED
@@ -183,10 +183,15 @@ public final class MailOperations {
 
     private static Found search(Invocation call, MailSelection which, Besides besides, int max) throws IOException {
         ComplianceClient client = new ComplianceClient(call);
-        UserSet users = which.users(call, client);
+        return search(call, client, which.users(call, client), which.query(), besides, max);
+    }
+
+    static Found search(
+            Invocation call, ComplianceClient client, UserSet users, MailQuery query, Besides besides, int max)
+            throws IOException {
         TreeSet<Hit> newest = new TreeSet<>(Hit.OLDEST_FIRST);
         Map<String, Amount> byUser = new HashMap<>();
-        scan(call, client, users, which.query(), besides, max, page -> {
+        scan(call, client, users, query, besides, max, page -> {
             page.unlisted().forEach((user, amount) -> byUser.merge(user, amount, Amount::plus));
             for (Hit hit : page.hits()) {
                 byUser.merge(hit.user(), Amount.of(hit), Amount::plus);
@@ -204,7 +209,11 @@ public final class MailOperations {
                 newest.reversed().stream().map(Match::of).toList());
     }
 
-    private static List<String> skipped(ComplianceClient client, UserSet users) {
+    static String newId() {
+        return HexFormat.of().toHexDigits(new SecureRandom().nextLong(), ID_CHARS);
+    }
+
+    static List<String> skipped(ComplianceClient client, UserSet users) {
         return new UserSet(users.except(), Set.of())
                 .users(client.image(), true)
                 .map(User::address)
@@ -354,7 +363,7 @@ public final class MailOperations {
             ComplianceClient client = new ComplianceClient(call);
             UserSet users = which.users(call, client);
             skipped(client, users).forEach(user -> call.tell(user + " may do more than you, and is left out."));
-            String id = HexFormat.of().toHexDigits(new SecureRandom().nextLong(), ID_CHARS);
+            String id = newId();
             var start = new ComplianceRequest.StartRemoval(id, client.caller(), users, which.query(), permanent);
             Map<String, Summary> parts = new HashMap<>();
             Set<String> started = client.forEachHome(

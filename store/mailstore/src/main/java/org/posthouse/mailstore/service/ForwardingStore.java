@@ -40,6 +40,11 @@ public abstract class ForwardingStore implements MailStore {
     }
 
     @Override
+    public void dropExpunged(Duration deadline) {
+        behind.dropExpunged(deadline);
+    }
+
+    @Override
     public MailStore of(String user) {
         return behind.of(user);
     }

@@ -169,6 +169,14 @@ public interface MailStore {
     /// @throws StoreException `UNKNOWN` if the outcome is open (a repeat with the same id tells)
     <R> R execute(CommandId command, Action<R> action, Duration deadline);
 
+    /// Drops the expunged messages and deleted mailboxes that nobody can undelete, although sessions may still read
+    /// them.
+    ///
+    /// @param deadline for each log entry
+    default void dropExpunged(Duration deadline) {
+        throw new StoreException(StoreException.Kind.NOT_OPEN, "only its owner can do that");
+    }
+
     /// What is recorded of a command: the result of its action, if that was carried out.
     Optional<Object> recorded(CommandId command);
 

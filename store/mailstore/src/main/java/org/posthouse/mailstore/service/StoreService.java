@@ -51,6 +51,7 @@ public final class StoreService extends Reads implements MailStore {
     private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration STAGE_TIMEOUT = Duration.ofSeconds(20);
     private static final int SESSION_STRIPES = 1024;
+    private static final int DROP_ROWS_MAX = 1000;
     /// Entries proposed and not applied yet.
     private static final int IN_FLIGHT_KB_MAX = 32 << 10;
     /// Staged pieces under way at once: with 256 kB each, a small entry never waits behind 1 MB.
@@ -410,6 +411,17 @@ public final class StoreService extends Reads implements MailStore {
                 rowsMax,
                 term.toMillis());
         return (long) propose(Entry.encode(entry), background.nanos() + deadline.toNanos()) != 0;
+    }
+
+    @Override
+    public void dropExpunged(Duration deadline) {
+        Epoch epoch = enter();
+        raiseFirst(epoch, background.nanos() + deadline.toNanos());
+        Duration never = Duration.ofDays(365_000);
+        boolean more = true;
+        while (more) {
+            more = expire(epoch, 0, never, Duration.ZERO, never, DROP_ROWS_MAX, deadline);
+        }
     }
 
     private Object propose(byte[] entry, long endNanos) {

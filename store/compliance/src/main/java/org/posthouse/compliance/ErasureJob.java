@@ -1,0 +1,162 @@
+package org.posthouse.compliance;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.MailMove;
+import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.cluster.moves.MailMoves;
+import org.posthouse.cluster.tables.BackupStatus;
+import org.posthouse.cluster.tables.LegalHolds;
+import org.posthouse.compliance.Erasure.Part;
+import org.posthouse.compliance.Erasure.Phase;
+import org.posthouse.feature.EraseStep;
+import org.posthouse.jobs.BackgroundJob;
+import org.posthouse.mailstore.CommandId;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.actions.Action;
+import org.posthouse.mailstore.housekeeping.Retention;
+import org.posthouse.mailstore.records.RecordKinds;
+import org.posthouse.mailstore.records.Records;
+
+/// Does a virtual server's part of the erasures. All of it can be repeated, so the next owner begins the phase again.
+record ErasureJob(ComplianceJobs jobs, Erasures erasures, Supplier<List<EraseStep>> steps) implements BackgroundJob {
+    private static final String MESSAGES = "messages";
+
+    /// Keeps all deleted mail but that of users who are gone.
+    private static final Retention FOREVER = new Retention(Duration.ofDays(365_000), Long.MAX_VALUE, 0);
+
+    private OwnedServer server() {
+        return jobs.server;
+    }
+
+    boolean isDue() {
+        return erasures.unfinished().stream().anyMatch(each -> each.awaits(server().group()));
+    }
+
+    @Override
+    public Duration run() throws IOException {
+        String group = server().group();
+        for (Erasure known : erasures.unfinished()) {
+            ClusterImage image = server().newestImage();
+            Erasure erasure = Erasures.TABLE.get(image, known.id()).orElse(null);
+            if (erasure == null || !erasure.awaits(group)) {
+                continue;
+            }
+            if (LegalHolds.has(image, erasure.target().orElseThrow().account())) { // It came before the deletion.
+                erasures.update(erasure.id(), now -> now.ended(Phase.HELD, server().seconds()));
+                continue;
+            }
+            Part part = attempt(image, erasure);
+            server().store().confirm(server().store().enter());
+            erasures.update(
+                    erasure.id(), now -> now.part(group).equals(erasure.part(group)) ? now.with(group, part) : now);
+        }
+        return Duration.ZERO;
+    }
+
+    @Override
+    public Duration retryPause() {
+        return Duration.ofSeconds(2);
+    }
+
+    private Part attempt(ClusterImage image, Erasure erasure) throws IOException {
+        Part part = erasure.part(server().group());
+        Optional<String> obstacle = obstacle(image, erasure);
+        if (obstacle.isPresent()) {
+            return part.at(part.next(), obstacle.get());
+        }
+        var scope = new ErasureScope(server(), erasure);
+        try {
+            return part.next() == Phase.REMOVING ? remove(image, erasure, scope, part) : expire(scope, part);
+        } catch (StoreException e) {
+            if (e.kind() == StoreException.Kind.NOT_OPEN || e.kind() == StoreException.Kind.UNKNOWN) {
+                throw e;
+            }
+            return part.at(part.next(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// A move has the mail in two stores. One that has not switched waits for the removal, and then carries it over.
+    private static Optional<String> obstacle(ClusterImage image, Erasure erasure) {
+        if (BackupStatus.restoreUnfinished(image)) {
+            return Optional.of("the restore of the cluster");
+        }
+        UserSet users = erasure.target().orElseThrow().users();
+        return MailMoves.open(image)
+                .filter(move -> move.phase() != MailMove.Phase.WAITING)
+                .filter(move -> move.phase() != MailMove.Phase.COPYING || erasure.phase() != Phase.REMOVING)
+                .filter(move -> users.scopes().contains(move.owner())
+                        || UserSet.stored(image, move.owner())
+                                .filter(users::contains)
+                                .isPresent())
+                .map(move -> "the move of " + move.name() + "; see 'posthouse user moves'")
+                .findFirst();
+    }
+
+    private Part remove(ClusterImage image, Erasure erasure, ErasureScope scope, Part before) throws IOException {
+        Erasure.Heading heading = erasure.heading();
+        Erasure.Target target = erasure.target().orElseThrow();
+        if (!heading.person().isEmpty()) {
+            Optional<User> home = UserSet.stored(image, target.account())
+                    .filter(user -> user.virtualServer().equals(server().group()));
+            if (home.isPresent()) {
+                String why = erasures.removeAccount(image, target.account()).orElse("");
+                return before.at(Phase.REMOVING, why);
+            }
+            return before.counting(runSteps(scope)).at(Phase.EXPIRING, "");
+        }
+        Optional<MailRemoval> removal = jobs.removals.find(heading.id());
+        if (removal.isEmpty()) {
+            jobs.holds.run(); // A new hold must be in force first.
+            Part part = before.counting(runSteps(scope));
+            jobs.start(new MailRemoval.Order(
+                    heading.id(), heading.by(), heading.seconds(), target.users(), target.query(), true));
+            return part.at(Phase.REMOVING, "");
+        }
+        if (!removal.get().finished()) {
+            return before.at(Phase.REMOVING, "");
+        }
+        return new Part(
+                        Phase.EXPIRING,
+                        before.erased(),
+                        scope.held(),
+                        removal.get().unreadable(),
+                        "")
+                .counting(Map.of(MESSAGES, removal.get().removed()));
+    }
+
+    private Part expire(ErasureScope scope, Part before) throws IOException {
+        jobs.removals.forgetConditions();
+        RecordKinds.forgetUsers(server().store(), server().image().directory());
+        dropDeleted();
+        Part part = before.counting(runSteps(scope));
+        dropDeleted();
+        return part.at(Phase.WIPING, "");
+    }
+
+    private Map<String, Long> runSteps(ErasureScope scope) throws IOException {
+        Map<String, Long> counts = new TreeMap<>();
+        for (EraseStep step : steps.get()) {
+            counts.merge(step.what(), step.work().run(scope), Long::sum);
+        }
+        return counts;
+    }
+
+    /// Drops the rows of all that nobody can undelete, and with them the bodies that no message has any more.
+    private void dropDeleted() {
+        for (List<Action.Purge> due = purges(), before = null; !due.equals(before); before = due, due = purges()) {
+            due.forEach(purge -> server().store().execute(CommandId.NONE, purge, Records.DEADLINE));
+        }
+        server().store().dropExpunged(Records.DEADLINE);
+    }
+
+    private List<Action.Purge> purges() {
+        return server().store().source().read(index -> FOREVER.due(index, 0));
+    }
+}
