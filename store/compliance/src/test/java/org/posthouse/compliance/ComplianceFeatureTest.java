@@ -9,6 +9,7 @@ import static org.posthouse.compliance.TestHost.BOB;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
