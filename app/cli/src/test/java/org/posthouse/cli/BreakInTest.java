@@ -299,6 +299,10 @@ class BreakInTest extends WaysFixture {
         close(user, "rule");
         assertThat(type("user undo " + user + " --since 1h --yes --login " + login))
                 .contains("activate (mine)");
+        assertThat(json("user activity " + user).get("logins"))
+                .filteredOn(each -> each.get("protocol").asText().equals("undo"))
+                .extracting(each -> each.get("user").asText())
+                .containsExactly("an administrator");
         type("user unlock " + user);
         receive(user, "bill");
         assertThat(say(user, "STATUS Bills (MESSAGES)")).contains("MESSAGES 1");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -89,6 +90,44 @@ class CleaningUpTest extends TenantFixture {
         assertThat(type("queue list --sender " + user)).isEqualTo("Nothing waits.");
         assertThat(type("user ways " + user)).doesNotContain("anyone");
         assertThat(inbox(user)).isOne();
+    }
+
+    @Test
+    void anUndoIsRecordedUnderWhoRanIt() throws IOException {
+        String user = "uma@acme.example";
+        String helper = "hal@acme.example";
+        addUsers(user, helper);
+        type("role grant " + helper + " tenant --tenant acme");
+        share(user);
+        try (Web browser = web()) {
+            browser.post("/sign-in", "address=" + helper + "&password=" + PASSWORD);
+            browser.post("/people/user/activity/undo", "address=" + user + "&login=127.0.0.1&since=2020-01-01T00:00");
+        }
+        Wait.until("the entry", () -> !undoers(user).isEmpty());
+        share(user);
+        type("user undo " + user + " --login 127.0.0.1 --since 1h --yes");
+        Wait.until("the second entry", () -> undoers(user).size() == 2);
+        assertThat(undoers(user).getFirst()).startsWith("operator:");
+        assertThat(undoers(user).getLast()).isEqualTo(helper);
+        assertThat(type("user activity " + user)).containsPattern(helper + " +undo");
+    }
+
+    private void share(String user) throws IOException {
+        try (ImapClient imap = imap(user)) {
+            var _ = imap.command("SETACL INBOX anyone lr");
+        }
+    }
+
+    private List<String> undoers(String user) {
+        try {
+            return json("audit " + user)
+                    .valueStream()
+                    .filter(entry -> entry.get("via").asText().equals("undo"))
+                    .map(entry -> entry.get("who").asText())
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Test

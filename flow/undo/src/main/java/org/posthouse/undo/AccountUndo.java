@@ -17,7 +17,7 @@ import org.posthouse.undo.UndoReport.Tally;
 /// Takes back what some logins did to an account. Its own changes go into the history like any others, and it
 /// reads on before each step. So it keeps no progress, and a repeat does only what is left.
 final class AccountUndo {
-    private static final String PROTOCOL = "undo";
+    static final String PROTOCOL = "undo";
     private static final int ATTEMPTS_MAX = 10;
 
     private final OwnedAccount account;
@@ -38,7 +38,8 @@ final class AccountUndo {
         this.nextKey = order.which().firstKey();
     }
 
-    UndoReport run(RandomGenerator random) {
+    /// @param asker a user, an operator or a token, under whom the changes are recorded
+    UndoReport run(String asker, RandomGenerator random) {
         plan();
         CalendarUndo calendars = new CalendarUndo(account, records);
         Tally changes = new Tally(order.subjects());
@@ -55,7 +56,7 @@ final class AccountUndo {
         UndoReport report = new UndoReport(changes.list(), conflicts.list());
         return !order.carryOut()
                 ? report
-                : new Actor(account.address(), PROTOCOL, "", "").run(() -> {
+                : new Actor(asker, PROTOCOL, "", "").run(() -> {
                     carryOut(calendars, random);
                     return report;
                 });

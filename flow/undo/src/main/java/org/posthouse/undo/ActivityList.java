@@ -12,6 +12,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.posthouse.budget.Actor;
 import org.posthouse.budget.Budget;
+import org.posthouse.cluster.directory.Tenants;
 import org.posthouse.mailstore.activity.ActivityLog;
 import org.posthouse.mailstore.records.StoreKinds;
 
@@ -148,7 +149,7 @@ public record ActivityList(List<LoginSummary> logins, List<Deed> changes) {
                     if (!actor.equals(ActivityLog.SERVER)) {
                         Actor shown = actor.user().equals(account.user().storedAs())
                                 ? actor.withUser(account.address())
-                                : new Actor(people.apply(actor.user()), actor.protocol(), "", "");
+                                : other(account, people.apply(actor.user()), actor.protocol());
                         ActivityText.of(
                                         entry.activity(),
                                         number -> folders.computeIfAbsent(number, account::folderName),
@@ -160,5 +161,12 @@ public record ActivityList(List<LoginSummary> logins, List<Deed> changes) {
         uses.all().forEach(use -> found.add(use, account.address()));
         account.requireHere();
         return found.list();
+    }
+
+    /// A tenant is not told which of its host's administrators has run an undo.
+    private static Actor other(OwnedAccount account, String who, String protocol) {
+        boolean hidden =
+                protocol.equals(AccountUndo.PROTOCOL) && Tenants.hidden(account.directory(), who, account.address());
+        return new Actor(hidden ? "an administrator" : who, protocol, "", "");
     }
 }

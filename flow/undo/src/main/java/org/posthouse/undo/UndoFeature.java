@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import org.posthouse.budget.Actor;
 import org.posthouse.budget.BudgetException;
 import org.posthouse.budget.Requester;
 import org.posthouse.cluster.ClusterImage;
@@ -89,8 +90,10 @@ public final class UndoFeature implements Feature {
                                 query.user,
                                 account ->
                                         ActivityList.read(account, logins.of(account), query.which, query.changesMax))),
-                OwnerCalls.answer(
-                        node, UNDO, (owned, order) -> serve(owned, order.user, account -> undo(account, order))),
+                OwnerCalls.answer(node, UNDO, (owned, order) -> {
+                    String asker = owned.asker().map(Actor::user).orElse(node.name());
+                    return serve(owned, order.user, account -> undo(account, order, asker));
+                }),
                 OwnerCalls.answer(node, VISITS, UndoFeature::visits),
                 LoginKeeper.SEEN.takenBy((_, use) -> logins.hear(use)));
     }
@@ -122,12 +125,12 @@ public final class UndoFeature implements Feature {
         }
     }
 
-    private UndoReport undo(OwnedAccount account, Order order) {
+    private UndoReport undo(OwnedAccount account, Order order, String asker) {
         if (!underWay.add(account.user().storedAs())) {
             throw new StoreException(StoreException.Kind.OVERLOADED, "another undo of this account is still running");
         }
         try {
-            return new AccountUndo(account, order, identities).run(node.random());
+            return new AccountUndo(account, order, identities).run(asker, node.random());
         } finally {
             underWay.remove(account.user().storedAs());
         }

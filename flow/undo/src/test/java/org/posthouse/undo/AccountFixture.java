@@ -135,7 +135,7 @@ abstract class AccountFixture {
     UndoReport undo(OwnedAccount account, Actor login, boolean carryOut) {
         var order = new UndoFeature.Order(
                 ann, new LoginSelection(List.of(login.loginId()), 0), false, true, false, carryOut);
-        return new AccountUndo(account, order, IDENTITIES).run(new Random(1));
+        return new AccountUndo(account, order, IDENTITIES).run(account.address(), new Random(1));
     }
 
     /// Undoes a login, checks the preview and a repeat, and returns the conflicts.

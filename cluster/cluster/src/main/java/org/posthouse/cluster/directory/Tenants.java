@@ -56,4 +56,10 @@ public final class Tenants {
         }
         return Optional.empty();
     }
+
+    /// Whether the name of somebody who has acted on a tenant's user is kept from the tenant.
+    public static boolean hidden(DirectoryImage directory, String who, String user) {
+        boolean colleague = directory.domains().containsKey(Addresses.domain(who)) && !apart(directory, who, user);
+        return !colleague && of(directory, user).isPresent();
+    }
 }

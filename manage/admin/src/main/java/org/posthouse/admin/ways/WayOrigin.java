@@ -4,7 +4,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.budget.Actor;
-import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.Tenants;
@@ -38,9 +37,7 @@ public record WayOrigin(long millis, String who, String protocol, String address
 
     /// Hides who acted, and from where, if that was the host of the user's tenant.
     WayOrigin shownTo(DirectoryImage directory, String user) {
-        boolean colleague =
-                directory.domains().containsKey(Addresses.domain(who)) && !Tenants.apart(directory, who, user);
-        return who.isEmpty() || colleague || Tenants.of(directory, user).isEmpty()
+        return who.isEmpty() || !Tenants.hidden(directory, who, user)
                 ? this
                 : new WayOrigin(millis, "an administrator", protocol, "", "");
     }
