@@ -10,6 +10,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -408,6 +409,25 @@ class AdministratorsTest extends SampleFixture {
         boss.post(303, "/access/tokens/revoke", "name=typed");
         audit("typed", "token revoke name=typed");
         audit("typed", "days=90");
+    }
+
+    @Test
+    void theAuditPageFiltersByDay() throws IOException {
+        type("user add dated@example.org --password " + PASSWORD);
+        audit("dated", "user add");
+        LocalDate day =
+                LocalDate.parse(json("audit dated").at("/0/time").asText().substring(0, 10));
+        Client boss = browser(BOSS);
+        String thatDay = "first-day=" + day + "&last-day=" + day;
+        assertThat(boss.get(200, "/audit?text=dated&" + thatDay))
+                .contains("dated@example.org", "/audit.csv?text=dated&amp;" + thatDay.replace("&", "&amp;"));
+        for (String other : List.of("first-day=" + day.plusDays(1), "last-day=" + day.minusDays(1))) {
+            assertThat(boss.get(200, "/audit?text=dated&" + other)).contains("No entries.");
+            assertThat(boss.get(200, "/audit.csv?text=dated&" + other)).doesNotContain("dated@");
+        }
+        assertThat(boss.get(400, "/audit?first-day=soon")).contains("is not a date");
+        assertThat(boss.get(400, "/audit?first-day=2026-03-02&last-day=2026-03-01"))
+                .contains("before the first");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.posthouse.console;
 
+import java.time.DateTimeException;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +19,7 @@ import org.posthouse.admin.Unconfirmed;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.http.HttpRouter;
 import org.posthouse.http.HttpService;
+import org.posthouse.http.Problem;
 import org.posthouse.http.WebSession;
 import org.posthouse.operations.Done;
 import org.posthouse.operations.OperationRequest;
@@ -76,12 +79,8 @@ public record AccessPages(ClusterView cluster, Operations operations, Access acc
                         Map.of(
                                 "found",
                                 access.audit().find(query(visit, SHOWN_MAX), CHANGES_SHOWN_MAX + 1),
-                                "who",
-                                visit.field("who"),
-                                "text",
-                                visit.field("text"),
-                                "until",
-                                visit.field("until"))));
+                                "form",
+                                visit.form(List.of("who", "text", "first-day", "last-day", "until")))));
         routes.get("/audit.csv", Permission.VIEW_AUDIT, visit -> {
             String csv = AuditEntry.csv(
                     access.audit().find(query(visit, AuditQuery.ENTRIES_MAX)).entries());
@@ -122,6 +121,31 @@ public record AccessPages(ClusterView cluster, Operations operations, Access acc
 
     private static AuditQuery query(Visit visit, int max) {
         long until = visit.field("until").matches("\\d{1,13}") ? Long.parseLong(visit.field("until")) : 0;
-        return new AuditQuery(visit.field("who"), visit.field("text"), 0, until, max);
+        long since = midnight(visit, "first-day", 0).orElse(0L);
+        Optional<Long> end = midnight(visit, "last-day", 1);
+        if (end.isPresent() && end.get() <= since) {
+            throw new Problem(400, "the last day is before the first");
+        }
+        return new AuditQuery(visit.field("who"), visit.field("text"), since, until > 0 ? until : end.orElse(0L), max);
+    }
+
+    /// The start of the day in a field, or of a later one, in the reader's time zone.
+    private static Optional<Long> midnight(Visit visit, String field, int daysLater) {
+        try {
+            return visit.optional(field)
+                    .map(day -> LocalDate.parse(day).plusDays(daysLater).atStartOfDay(visit.zone()))
+                    .map(start -> start.toInstant().toEpochMilli());
+        } catch (DateTimeException | ArithmeticException _) {
+            throw new Problem(400, "'" + visit.field(field) + "' is not a date like 2026-03-01");
+        }
+    }
+
+    /// The address of a page or file with the form's filters, and only entries before `until`.
+    static String auditUrl(String path, Map<String, String> form, String until) {
+        String url = Text.url(path, "until", until);
+        for (String field : List.of("who", "text", "first-day", "last-day")) {
+            url = Text.url(url, field, form.get(field));
+        }
+        return url;
     }
 }
