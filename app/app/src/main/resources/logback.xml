@@ -15,13 +15,15 @@
     <triggeringPolicy class="ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy">
       <maxFileSize>20MB</maxFileSize>
     </triggeringPolicy>
-    <encoder>
+    <encoder class="org.posthouse.app.LogEncoder">
+      <format>${POSTHOUSE_LOG_FORMAT:-text}</format>
       <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0} - %text%failure</pattern>
     </encoder>
   </appender>
   <appender name="STDERR" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
-    <encoder>
+    <encoder class="org.posthouse.app.LogEncoder">
+      <format>${POSTHOUSE_LOG_FORMAT:-text}</format>
       <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0} - %text%failure</pattern>
     </encoder>
   </appender>

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -15,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.posthouse.formats.JsonMappers;
 
 /// What stands in the log, as the product's own configuration has it.
 @Isolated("It replaces standard error, to which other tests log.")
@@ -26,11 +28,16 @@ class LogTest {
     }
 
     private static String logged(Level level, String message, Throwable failure) throws Exception {
+        return logged("text", level, message, failure);
+    }
+
+    private static String logged(String format, Level level, String message, Throwable failure) throws Exception {
         PrintStream before = System.err;
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         System.setErr(new PrintStream(said, true, StandardCharsets.UTF_8));
         LoggerContext context = new LoggerContext();
         context.setMDCAdapter(new LogbackMDCAdapter());
+        context.putProperty("POSTHOUSE_LOG_FORMAT", format);
         try {
             JoranConfigurator configurator = new JoranConfigurator();
             configurator.setContext(context);
@@ -67,6 +74,19 @@ class LogTest {
                 .contains("\tat org.posthouse.cli.LogTest.");
         assertThat(logged(Level.DEBUG, new IOException("Connection reset")))
                 .contains("\tat org.posthouse.cli.LogTest.");
+    }
+
+    @Test
+    void asJsonEachEventIsOneObjectOnOneLine() throws Exception {
+        String typed = "änn\",\"level\":\"ERROR\\\r\nforged\033[2J";
+        String line = logged("json", Level.WARN, typed, new IllegalStateException(typed));
+
+        assertThat(line).hasLineCount(1).doesNotContain("\033");
+        JsonNode event = JsonMappers.DATA.readTree(line);
+        assertThat(event.get("level").asText()).isEqualTo("WARN");
+        assertThat(event.get("timestamp").asLong()).isPositive();
+        assertThat(event.get("formattedMessage").asText()).isEqualTo(typed);
+        assertThat(event.at("/throwable/message").asText()).isEqualTo(typed);
     }
 
     @Test
