@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.posthouse.activesync.server.ActiveSyncRoute;
+import org.posthouse.admin.syslog.LoginFeed;
 import org.posthouse.clock.TrustedClock;
 import org.posthouse.dav.DavRoute;
 import org.posthouse.delivery.trace.TraceKeeper;
@@ -70,13 +71,18 @@ public final class FrontEndProcess {
         clock.start(frontEnd::nodes);
         FrontEndCertificates.start(setup, frontEnd);
         new TraceKeeper(setup.name(), Optional.empty(), frontEnd::nodes, Background.system(), new Random()).start();
+        LoginFeed logins = LoginFeed.ofFrontEnd(setup.name(), frontEnd::nodes);
+        logins.start(Background.system());
         if (besideNode) {
             LOG.info("This front end may share a node's machine; its clients reconnect if that machine is lost.");
         } else {
             SameMachine.watch(frontEnd::nodes, FrontEndProcess::refuse);
         }
         begun.accept(frontEnd);
-        NodeProcess.awaitEnd("end-front-end", frontEnd::close);
+        NodeProcess.awaitEnd("end-front-end", () -> {
+            logins.flush();
+            frontEnd.close();
+        });
     }
 
     private static void refuse(String why) {

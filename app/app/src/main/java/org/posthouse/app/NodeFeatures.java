@@ -15,6 +15,7 @@ import org.posthouse.admin.Access;
 import org.posthouse.admin.AuditService;
 import org.posthouse.admin.NodeAccess;
 import org.posthouse.admin.Roles;
+import org.posthouse.admin.syslog.SyslogStream;
 import org.posthouse.admin.ways.WayService;
 import org.posthouse.agent.AgentNode;
 import org.posthouse.agent.NodeAgent;
@@ -146,6 +147,7 @@ final class NodeFeatures {
     private Pop3Type pop3;
     private NodeFeeds feeds;
     private AuditService audit;
+    private SyslogStream syslog;
     private Access signIns;
     private WebType web;
     private NodeCertificates certificates;
@@ -183,8 +185,8 @@ final class NodeFeatures {
         var hashes = new PasswordVerifier(System::nanoTime, new SecureRandom());
         var tokens = KeyFileTokens.of(access, node.folder());
         providers = features.addLate(new NodeProviders(node, secrets, hashes, tokens));
-        var imports = features.addLate(new NodeImports(
-                node, secrets, hashes, this::readsMail, command -> audit.submitImported(node, command)));
+        var imports = features.addLate(
+                new NodeImports(node, secrets, hashes, this::readsMail, command -> audit.submitImported(command)));
         people = NodeDirectory.of(node, access, hashes, providers, imports.logins(), secrets, egress);
         features.add(new DirectoryService(people.directory(), people.guard()));
         features.add(new PasswordService(node, people.guard()));
@@ -242,6 +244,7 @@ final class NodeFeatures {
 
     private void addWeb() {
         audit = features.addLate(new AuditService(node));
+        syslog = features.addLate(new SyslogStream(node, audit.audit(), secrets));
         features.addLate(new WayService(node, audit.audit(), Identities.KIND));
         signIns = features.addLate(new NodeAccess(node, audit.audit(), people.directory(), secrets, access))
                 .access();
@@ -288,19 +291,22 @@ final class NodeFeatures {
     private void addAdministration(PeerIdentity identity) throws IOException {
         features.add(new ComplianceFeature(node, imap::texts, features::eraseSteps));
         features.add(new UndoFeature(node, Identities.KIND));
-        features.addLate(new BackupFeature(node, secrets, keyFiles::allKeys, keyFiles::keep));
+        features.addLate(new BackupFeature(node, secrets, keyFiles::allKeys, keyFiles::keep, syslog));
         features.addLate(new ProbeCall(node, setup, listen, egress, signing));
         features.addLate(new UpgradeService(node, () -> agent().formatHold()));
         HostDialer hosts = egress.hosts();
         certificates = features.addLate(
                 new NodeCertificates(node, secrets, identity, setup.authority(), shown, hosts.dns(), hosts::connect));
+        StartFiles files = StartFiles.of(setup, access, shown);
         var readings = new Readings(
                 node,
                 quarantines,
                 () -> sessions().size(),
                 feeds::failing,
                 checks,
-                StartFiles.of(setup, access, shown)::problems);
+                () -> Stream.of(files.problems(), audit.problems(), syslog.problems())
+                        .flatMap(List::stream)
+                        .toList());
         DirectMail alerts = transport.direct(AlertChannels.orDirect(egress));
         var channels = new AlertChannels(node, secrets, alerts, () -> SendingAddresses.helo(agent()));
         monitoring =
@@ -328,6 +334,7 @@ final class NodeFeatures {
         Runtime.getRuntime().addShutdownHook(new Thread(node.crashes()::close, "end-crash-guard"));
         certificates.startUpkeep(listen, agent()::owned);
         monitoring.startRounds();
+        syslog.startProcessWork();
         new TraceKeeper(node.name(), Optional.of(trace), node::peers, node.background(), node.random()).start();
     }
 

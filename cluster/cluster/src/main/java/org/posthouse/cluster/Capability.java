@@ -20,6 +20,8 @@ public enum Capability {
     CLIENT_CERTIFICATES(30),
     /// Nodes wipe their files on request, and know what has been erased.
     ERASURE(30),
+    /// Nodes keep logins beside the audit log, and stream both to syslog.
+    SYSLOG(30),
     /// The image leaves out none of the values of [EarlierDefaults].
     WRITTEN_DEFAULTS(30);
 

@@ -281,6 +281,16 @@ public final class MailSettings {
             "5",
             number("a number from 1 to 9999", "[1-9]\\d{0,3}"),
             "How much deleted mail is kept for each user, outside the quota.");
+    public static final Setting<Integer> AUDIT_DAYS = add(
+            "audit-days",
+            "400",
+            number("days from 1 to 3999", "[1-9]\\d{0,2}|[1-3]\\d{3}"),
+            "How long the entries of the audit log are kept.");
+    public static final Setting<Long> AUDIT_SIZE_MAX = add(
+            "audit-size-max",
+            "1GB",
+            SettingType.size("a size from 64MB to 4GB", 64L << 20, 4L << 30),
+            "The room of each class of audit entries on each node. An alert is raised when three quarters are used.");
     public static final Setting<String> CLIENT_HOST = add(
             "client-host",
             "",

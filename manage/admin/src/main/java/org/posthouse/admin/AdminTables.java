@@ -16,6 +16,8 @@ public final class AdminTables implements TableKind.Declarations {
             .namingDomains(Roles::withoutDomain)
             .holding(Nature.ACCESS, "role");
 
+    public static final TableKind SYSLOG = TableKind.ofCluster("syslog", Restore.ALWAYS);
+
     public static final TableKind TOKENS = TableKind.ofUser(
                     "user.tokens",
                     Writer.CLUSTER,

@@ -16,6 +16,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.posthouse.budget.Budget;
 import org.posthouse.clock.TrustedClock;
 import org.posthouse.cluster.ClusterImage;
@@ -35,13 +36,12 @@ import org.slf4j.LoggerFactory;
 /// changes and denials have a shelf of their own, and so has what lesser roles do: no flood of theirs pushes out what
 /// the cluster's administrators did.
 public final class Audit {
-    public static final Duration KEPT = AuditFiles.KEPT;
-
-    /// Of each shelf, on each node.
-    public static final long SHELF_BYTES_MAX = 64 << 20;
+    /// Of each shelf, on each node, until the settings are known.
+    public static final long SHELF_BYTES_MAX = 1 << 30;
 
     private static final Logger LOG = LoggerFactory.getLogger(Audit.class);
     private static final int SEGMENTS_PER_SHELF = 128;
+    private static final int SEGMENT_BYTES = 512 << 10;
     private static final String PEOPLE = "people";
     private static final int COPIES = 2;
     private static final int WAITING_MAX = 1000;
@@ -66,6 +66,7 @@ public final class Audit {
             new ThreadPoolExecutor.DiscardPolicy());
 
     private volatile Listener listener = (_, _, _) -> {};
+    private volatile List<String> crowded = List.of();
 
     /// Hears of each command that was carried out, before it is answered.
     public interface Listener {
@@ -84,13 +85,27 @@ public final class Audit {
         this.files = new AuditFiles(folder, shelfBytesMax);
         this.copies = new AuditCopies(files);
         this.scrubber = new AuditScrubber(files);
-        this.segmentBytes = shelfBytesMax / SEGMENTS_PER_SHELF;
+        this.segmentBytes = Math.min(SEGMENT_BYTES, shelfBytesMax / SEGMENTS_PER_SHELF);
         this.nodes = nodes;
         this.clock = clock;
     }
 
     public void onChange(Listener only) {
         listener = only;
+    }
+
+    /// Sets how long entries are kept, and the room of each shelf.
+    void limit(Duration age, long shelfBytesMax) {
+        files.limit(age, shelfBytesMax);
+    }
+
+    /// Returns the shelves that were nearly full at the last [#maintain].
+    List<String> crowded() {
+        return crowded;
+    }
+
+    public AuditSegments segments() {
+        return new AuditSegments(files, copies, scrubber, nodes, clock);
     }
 
     /// Offers what other nodes need.
@@ -145,8 +160,24 @@ public final class Audit {
         String json = JsonMappers.DATA
                 .valueToTree(part.with(AuditEntry.time(now), part.changes()))
                 .toString();
-        byte[] line = (AuditLines.sealed(json) + "\n").getBytes(StandardCharsets.UTF_8);
+        if (append(shelf, List.of(json), now) == 0) {
+            LOG.error("Failed to write an audit entry to any disk: {}", LogText.escaped(json));
+        }
+    }
 
+    /// Keeps logins, each a JSON object, for the stream to syslog.
+    public void recordLogins(List<String> logins) throws IOException {
+        if (append(AuditFiles.LOGINS, logins, clock.millis()) == 0) {
+            throw new IOException("no disk has taken the logins");
+        }
+    }
+
+    /// @return how many copies there are
+    private int append(String shelf, List<String> objects, long now) {
+        byte[] line = objects.stream()
+                .map(json -> AuditLines.sealed(json) + "\n")
+                .collect(Collectors.joining())
+                .getBytes(StandardCharsets.UTF_8);
         List<Link> others = nodes.get();
         BlockingQueue<Boolean> results = new ArrayBlockingQueue<>(others.size() + 1);
         Place place;
@@ -156,9 +187,7 @@ public final class Audit {
         }
         others.forEach(node -> Thread.startVirtualThread(
                 () -> results.add(made(() -> copies.push(node, place.segment(), place.offset(), line)))));
-        if (await(results, others.size() + 1) == 0) {
-            LOG.error("Failed to write an audit entry to any disk: {}", LogText.escaped(json));
-        }
+        return await(results, others.size() + 1);
     }
 
     private static String shelf(AuditEntry part) {
@@ -231,11 +260,12 @@ public final class Audit {
     public void maintain() throws IOException {
         files.rescan();
         fetch();
+        crowded = files.crowded(TrustedClock.earliest(clock).toEpochMilli());
         files.prune(TrustedClock.earliest(clock).toEpochMilli());
         scrubber.round(nodes.get(), TrustedClock.earliest(clock).toEpochMilli());
     }
 
     private void fetch() {
-        Peers.each(nodes.get(), node -> copies.fetch(node, clock.millis()));
+        segments().fetch();
     }
 }

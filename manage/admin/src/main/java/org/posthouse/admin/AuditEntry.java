@@ -118,7 +118,7 @@ public record AuditEntry(
     }
 
     /// Sorts as time does.
-    static String time(long millis) {
+    public static String time(long millis) {
         return TIME.format(Instant.ofEpochMilli(millis));
     }
 

@@ -13,6 +13,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -24,18 +25,24 @@ import java.util.stream.Stream;
 import org.posthouse.directory.RandomSecrets;
 import org.posthouse.files.AtomicFiles;
 import org.posthouse.formats.LogText;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// A node's copy of the audit log: segments of JSON lines, named `DAY.MILLIS.WRITER.SHELF.jsonl`. A segment has one
 /// writer and only grows, so of two copies the longer one is right.
 final class AuditFiles {
-    static final Duration KEPT = Duration.ofDays(400);
+    /// The shelf of logins on their way to syslog. They are neither searched nor backed up.
+    static final String LOGINS = "logins";
 
+    static final Duration KEPT = Duration.ofDays(400); // until the settings are known
+    static final Duration LOGINS_KEPT = Duration.ofDays(7);
+
+    private static final Logger LOG = LoggerFactory.getLogger(AuditFiles.class);
     private static final Pattern NAME =
             Pattern.compile("\\d{4}-\\d\\d-\\d\\d\\.\\d{13}\\.[0-9a-f]{8}\\.[a-z]{1,20}\\.jsonl");
-    private static final int SEGMENTS_MAX = 10_000; // of a shelf
+    private static final int SEGMENTS_MAX = 15_000; // of a shelf; the list of all must fit into one call
 
     private final Path folder;
-    private final long shelfBytesMax;
     private final NavigableMap<String, Long> lengths = new ConcurrentSkipListMap<>();
 
     /// The lengths of segments before a write that failed. Bytes beyond may be readable without being on the disk.
@@ -46,6 +53,8 @@ final class AuditFiles {
 
     private final Flush flush;
     private final AuditLengths noted;
+    private volatile Duration keptFor = KEPT;
+    private volatile long shelfBytesMax;
 
     /// Forces a file to disk.
     interface Flush {
@@ -60,9 +69,18 @@ final class AuditFiles {
         this.flush = flush;
         this.folder = folder;
         this.shelfBytesMax = shelfBytesMax;
-        noted = new AuditLengths(folder);
+        noted = new AuditLengths(folder.resolveSibling(folder.getFileName() + "-lengths"));
         lengths.putAll(noted.read());
         rescan();
+    }
+
+    void limit(Duration age, long bytesOfShelf) {
+        keptFor = age;
+        shelfBytesMax = bytesOfShelf;
+    }
+
+    static String shelf(String name) {
+        return name.split("\\.", -1)[3];
     }
 
     /// Goes by the disk again, so that a copy that was deleted or cut is fetched anew.
@@ -180,25 +198,45 @@ final class AuditFiles {
     /// The newest of these and of its own that fit the limits. Age counts from the newest segment at the latest, so a
     /// clock that jumps ahead deletes nothing by itself.
     Set<String> worthKeeping(Map<String, Long> others, long now) {
-        NavigableMap<String, Long> all = lengths();
-        others.forEach((name, length) -> all.merge(name, length, Math::max));
-        long newest = all.isEmpty() ? now : Long.parseLong(all.lastKey().split("\\.", -1)[1]);
-        String oldest = day(AuditEntry.time(Math.min(now, newest) - KEPT.toMillis()));
         Map<String, Long> used = new HashMap<>();
         Set<String> kept = new HashSet<>();
-        all.tailMap(oldest, true).descendingMap().forEach((name, length) -> {
-            if (used.merge(name.split("\\.", -1)[3], Math.max(length, shelfBytesMax / SEGMENTS_MAX), Long::sum)
-                    <= shelfBytesMax) {
+        unexpired(others, now).descendingMap().forEach((name, room) -> {
+            if (used.merge(shelf(name), room, Long::sum) <= shelfBytesMax) {
                 kept.add(name);
             }
         });
         return kept;
     }
 
+    /// Returns the room that each segment takes, of those that are not too old.
+    private NavigableMap<String, Long> unexpired(Map<String, Long> others, long now) {
+        NavigableMap<String, Long> all = lengths();
+        others.forEach((name, length) -> all.merge(name, length, Math::max));
+        long newest = all.isEmpty() ? now : Long.parseLong(all.lastKey().split("\\.", -1)[1]);
+        String oldest = day(AuditEntry.time(Math.min(now, newest) - keptFor.toMillis()));
+        String oldestLogins = day(AuditEntry.time(Math.min(now, newest) - LOGINS_KEPT.toMillis()));
+        all.keySet().removeIf(name -> name.compareTo(shelf(name).equals(LOGINS) ? oldestLogins : oldest) < 0);
+        all.replaceAll((_, length) -> Math.max(length, shelfBytesMax / SEGMENTS_MAX));
+        return all;
+    }
+
+    /// Returns the shelves of entries that use over three quarters of their room.
+    List<String> crowded(long now) {
+        Map<String, Long> used = new TreeMap<>();
+        unexpired(Map.of(), now).forEach((name, room) -> used.merge(shelf(name), room, Long::sum));
+        used.remove(LOGINS);
+        used.values().removeIf(bytes -> bytes <= shelfBytesMax / 4 * 3);
+        return List.copyOf(used.keySet());
+    }
+
     synchronized void prune(long now) throws IOException {
         Set<String> kept = worthKeeping(Map.of(), now);
+        Set<String> unexpired = unexpired(Map.of(), now).keySet();
         for (String name : lengths().keySet()) {
             if (!kept.contains(name)) {
+                if (unexpired.contains(name) && !shelf(name).equals(LOGINS)) {
+                    LOG.warn("Deleting {} of the audit log early: its class exceeds audit-size-max", name);
+                }
                 Files.deleteIfExists(file(name));
                 synced.remove(name);
                 lengths.remove(name);

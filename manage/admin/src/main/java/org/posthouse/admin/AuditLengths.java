@@ -9,19 +9,19 @@ import java.util.Map;
 import org.posthouse.files.AtomicFiles;
 import org.posthouse.formats.JsonMappers;
 
-/// The lengths of the audit log's segments at the last scrub, in a file beside their folder. They show what was cut or
-/// deleted while the node was stopped. The file is never synced, and is ignored unless its checksum is right.
-final class AuditLengths {
+/// A length for each segment of the audit log, in a file: how long it was at the last scrub, or how much of it has been
+/// sent. The file is never synced, and is ignored unless its checksum is right.
+public final class AuditLengths {
     private final Path file;
     private Map<String, Long> saved = Map.of();
 
     private record Stored(Map<String, Long> lengths) {}
 
-    AuditLengths(Path folder) {
-        file = folder.resolveSibling(folder.getFileName() + "-lengths");
+    public AuditLengths(Path file) {
+        this.file = file;
     }
 
-    Map<String, Long> read() {
+    public Map<String, Long> read() {
         try {
             String line = Files.readString(file);
             saved = AuditLines.intact(line)
@@ -33,7 +33,7 @@ final class AuditLengths {
         }
     }
 
-    void save(Map<String, Long> lengths) throws IOException {
+    public void save(Map<String, Long> lengths) throws IOException {
         if (!lengths.equals(saved)) {
             String line = AuditLines.sealed(JsonMappers.DATA.writeValueAsString(new Stored(lengths)));
             AtomicFiles.write(file, line.getBytes(UTF_8), AtomicFiles.Sync.NONE);

@@ -92,6 +92,9 @@ public record AuditQuery(
         boolean cut = false;
         String day = "";
         for (String name : files.lengths().tailMap(AuditFiles.day(first), true).descendingKeySet()) {
+            if (AuditFiles.shelf(name).equals(AuditFiles.LOGINS)) {
+                continue;
+            }
             if (!AuditFiles.day(name).equals(day) && (cut || actions.size() > max)) {
                 break;
             }

@@ -42,7 +42,7 @@ final class AuditScrubber {
         last = "";
     }
 
-    private void check(String name, List<Link> nodes) throws IOException {
+    synchronized void check(String name, List<Link> nodes) throws IOException {
         byte[] own = files.read(name, 0);
         List<Integer> damaged = AuditLines.damaged(own);
         if (damaged.isEmpty()) {

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.posthouse.agent.OperatorSubmissions;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.MailSettings;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.values.Reply;
 import org.posthouse.feature.Feature;
@@ -23,10 +24,11 @@ import org.posthouse.link.call.LinkCall;
 import org.posthouse.link.call.Offer;
 import org.posthouse.link.call.RequestCodec;
 import org.posthouse.mailstore.records.Records;
+import org.posthouse.wire.tls.Misconfiguration;
 
 /// The audit log for the command line. A node records each change of the image itself, whatever the operator's program
 /// says; who it is and from where comes from the link.
-public record AuditService(Audit audit) implements Feature, OperatorSubmissions {
+public record AuditService(LocalNode node, Audit audit) implements Feature, OperatorSubmissions {
     /// Reports the start or end of a command. The fields are those below, `outcome` and `reason`, and for a local
     /// setting `item`, `before` and `after`.
     public static final LinkCall<Map<String, String>, Void> REPORT = LinkCall.of(
@@ -50,11 +52,16 @@ public record AuditService(Audit audit) implements Feature, OperatorSubmissions 
 
     /// Keeps the log in `audit/` of the node's folder.
     public AuditService(LocalNode node) {
-        this(new Audit(
-                node.folder().resolve("audit"),
-                Audit.SHELF_BYTES_MAX,
-                node::peers,
-                node.clock().stamps()));
+        this(
+                node,
+                new Audit(
+                        node.folder().resolve("audit"),
+                        Audit.SHELF_BYTES_MAX,
+                        node::peers,
+                        node.clock().stamps()));
+        node.onImage(image -> audit.limit(
+                Duration.ofDays(image.settings().get(MailSettings.AUDIT_DAYS)),
+                image.settings().get(MailSettings.AUDIT_SIZE_MAX)));
     }
 
     @Override
@@ -67,7 +74,7 @@ public record AuditService(Audit audit) implements Feature, OperatorSubmissions 
     }
 
     /// Submits a command that a node gives for an import.
-    public Reply submitImported(LocalNode node, Command command) throws IOException {
+    public Reply submitImported(Command command) throws IOException {
         return audit.submit(
                 AuditEntry.begin(node.name(), "", "cluster", "import a grant"),
                 node.newestImage(Records.DEADLINE),
@@ -77,7 +84,23 @@ public record AuditService(Audit audit) implements Feature, OperatorSubmissions 
 
     @Override
     public List<Tick> ticks() {
-        return List.of(new Tick("audit-upkeep", UPKEEP_EVERY, audit::maintain));
+        return List.of(new Tick("audit-upkeep", UPKEEP_EVERY, () -> {
+            if (node.image().created()) { // The settings may keep more than the defaults do.
+                audit.maintain();
+            }
+        }));
+    }
+
+    /// Warns of each class of entries that is about to lose its oldest early, or does so already.
+    public List<Misconfiguration> problems() {
+        return audit.crowded().stream()
+                .map(shelf -> new Misconfiguration(
+                        "audit-full",
+                        shelf,
+                        "the class '" + shelf + "' of the audit log uses over three quarters of its room",
+                        "Users notice nothing. Once it is full, its oldest entries are deleted before their time.",
+                        "Look for a flood with 'posthouse audit', raise audit-size-max, or lower audit-days."))
+                .toList();
     }
 
     @Override

@@ -128,6 +128,28 @@ class AuditTest {
                 .startsWith("flood 29")
                 .endsWith("important")
                 .doesNotContain("flood 0");
+        assertThat(audit.crowded()).containsExactly("people");
+    }
+
+    @Test
+    void entriesAreKeptByAgeAndLoginsForAWeek() throws IOException {
+        Audit audit = new Audit(folder, SHELF_BYTES, List::of, cluster);
+        audit.limit(Duration.ofDays(3000), Audit.SHELF_BYTES_MAX);
+        audit.recordLogins(List.of("{\"user\":\"ann\"}"));
+        for (int i = 0; i < 30; i++) {
+            record(audit, "api", "old " + i);
+        }
+        assertThat(segments()).anyMatch(AuditSegments::hasLogins);
+        cluster.pass(Duration.ofDays(2999));
+        record(audit, "api", "new");
+        audit.maintain();
+        assertThat(found(audit, "")).hasSize(31);
+        assertThat(audit.crowded()).isEmpty();
+        assertThat(segments()).noneMatch(AuditSegments::hasLogins);
+
+        audit.limit(Duration.ofDays(30), Audit.SHELF_BYTES_MAX);
+        audit.maintain();
+        assertThat(found(audit, "")).containsExactly("new");
     }
 
     @Test

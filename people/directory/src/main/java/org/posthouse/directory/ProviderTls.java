@@ -40,7 +40,7 @@ public final class ProviderTls {
         }
     }
 
-    static byte[] read(Path file, int bytesMax) throws IOException {
+    public static byte[] read(Path file, int bytesMax) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(bytesMax + 1);
             if (bytes.length > bytesMax) {

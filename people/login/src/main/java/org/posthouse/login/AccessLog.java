@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import org.posthouse.budget.Counters;
 import org.posthouse.formats.LogText;
 import org.posthouse.wire.Duplex;
@@ -18,7 +19,23 @@ public final class AccessLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(AccessLog.class);
 
+    private static final int USER_CHARS_MAX = 320;
+
+    private static volatile Consumer<Attempt> listener = _ -> {};
+
     private AccessLog() {}
+
+    /// The fields of a log-in's line.
+    public record Attempt(String result, String client, String service, boolean tls, String mechanism, String user) {
+        public Attempt {
+            user = user.length() > USER_CHARS_MAX ? user.substring(0, USER_CHARS_MAX) + "..." : user;
+        }
+    }
+
+    /// Tells one listener, which must return at once, of this process' log-ins.
+    public static void listen(Consumer<Attempt> only) {
+        listener = only;
+    }
 
     /// What came of a log-in.
     public enum Result {
@@ -40,21 +57,25 @@ public final class AccessLog {
     /// @param mechanism one that is known here
     /// @param user the address of who is logged in, else what the client said
     public static void login(Result result, Duplex client, String service, String mechanism, String user) {
-        login(result, where(client, service), mechanism, user);
+        login(result, address(client), service, client.secure(), mechanism, user);
     }
 
     /// Notes a sign-in to the console, or a wrong token, on the node that served it.
     public static void webLogin(Result result, InetAddress client, String mechanism, String user) {
-        login(result, "client=" + LoginFailure.text(client) + " service=https tls=yes", mechanism, user);
+        login(result, LoginFailure.text(client), "https", true, mechanism, user);
     }
 
-    private static void login(Result result, String where, String mechanism, String user) {
+    private static void login(
+            Result result, String client, String service, boolean tls, String mechanism, String user) {
+        var attempt = new Attempt(
+                result.name().toLowerCase(Locale.ROOT), client, service, tls, mechanism.toUpperCase(Locale.ROOT), user);
+        listener.accept(attempt);
         LOGINS.add(result, 1);
         LOG.info(
                 "login result={} {} mechanism={} user={}",
-                result.name().toLowerCase(Locale.ROOT),
-                where,
-                mechanism.toUpperCase(Locale.ROOT),
+                attempt.result,
+                where(client, service, tls),
+                attempt.mechanism,
                 LogText.quoted(user));
     }
 
@@ -66,7 +87,7 @@ public final class AccessLog {
         if (LOG.isInfoEnabled()) {
             LOG.info(
                     "message result=accepted {} id={} recipients={} user={} from={} to={}",
-                    where(client, service),
+                    where(address(client), service, client.secure()),
                     id,
                     recipients.size(),
                     LogText.quoted(user),
@@ -75,9 +96,12 @@ public final class AccessLog {
         }
     }
 
-    private static String where(Duplex client, String service) {
+    private static String address(Duplex client) {
         InetSocketAddress remote = client.remote();
-        String address = remote == null ? "-" : LoginFailure.text(remote.getAddress());
-        return "client=" + address + " service=" + service + " tls=" + (client.secure() ? "yes" : "no");
+        return remote == null ? "-" : LoginFailure.text(remote.getAddress());
+    }
+
+    private static String where(String address, String service, boolean tls) {
+        return "client=" + address + " service=" + service + " tls=" + (tls ? "yes" : "no");
     }
 }

@@ -91,6 +91,10 @@ final class BackupBase {
                 .toList();
     }
 
+    Optional<Point.Ref> audit() {
+        return parent.flatMap(Point::audit);
+    }
+
     Set<String> failedRuns() {
         return failedRuns.keySet();
     }

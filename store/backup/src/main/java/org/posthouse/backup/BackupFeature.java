@@ -3,12 +3,14 @@ package org.posthouse.backup;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.commons.io.function.IOConsumer;
 import org.posthouse.backup.storage.Target;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.feature.Feature;
 import org.posthouse.feature.LocalNode;
+import org.posthouse.feature.SavedLog;
 import org.posthouse.feature.secrets.Secrets;
 import org.posthouse.jobs.JobRunner;
 import org.posthouse.jobs.Tick;
@@ -27,10 +29,16 @@ public final class BackupFeature implements Feature {
 
     /// @param dkimKeys supplies the DKIM keys that nodes keep in files, which are saved too
     /// @param keepDkimKeys takes them back in a restore
-    public BackupFeature(LocalNode node, Secrets secrets, Supplier<String> dkimKeys, IOConsumer<String> keepDkimKeys) {
+    public BackupFeature(
+            LocalNode node,
+            Secrets secrets,
+            Supplier<String> dkimKeys,
+            IOConsumer<String> keepDkimKeys,
+            SavedLog audit) {
         this.node = node;
         this.runner = node.background().jobRunner("backup-job");
-        this.host = new BackupNode(node, Target::storage, this::mail, secrets, dkimKeys, keepDkimKeys);
+        this.host =
+                new BackupNode(node, Target::storage, this::mail, secrets, dkimKeys, keepDkimKeys, Optional.of(audit));
         this.jobs = new Jobs(host, runner);
     }
 

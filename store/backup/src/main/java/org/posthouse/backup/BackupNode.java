@@ -3,6 +3,7 @@ package org.posthouse.backup;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.apache.commons.io.function.IOConsumer;
@@ -13,6 +14,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.values.Reply;
 import org.posthouse.feature.LocalNode;
+import org.posthouse.feature.SavedLog;
 import org.posthouse.feature.secrets.Keyring;
 import org.posthouse.feature.secrets.Secrets;
 import org.posthouse.jobs.Background;
@@ -30,7 +32,8 @@ record BackupNode(
         BiFunction<String, String, UserMail> accounts,
         Secrets secrets,
         Supplier<String> dkimKeys,
-        IOConsumer<String> keepDkimKeys) {
+        IOConsumer<String> keepDkimKeys,
+        Optional<SavedLog> audit) {
     private static final Duration CLUSTER_WITHIN = Duration.ofSeconds(30);
     private static final String DKIM = "dkim";
 

@@ -19,6 +19,7 @@ import org.posthouse.backup.storage.FileFailures;
 import org.posthouse.backup.storage.Sha256;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.feature.SavedLog;
 import org.posthouse.mailstore.housekeeping.BodyUse;
 import org.posthouse.mailstore.service.StoreSnapshot;
 import org.slf4j.Logger;
@@ -117,6 +118,16 @@ final class BackupRun implements RunLedger, Closeable {
     /// @param writers as [Partners#writers]; each writes the snapshots that it holds, one at a time
     Point write(Point.Configuration cluster, HeldSnapshots snapshots, Map<String, BackupAccess> writers)
             throws IOException {
+        return write(cluster, snapshots, writers, Optional.empty());
+    }
+
+    /// The same with the audit log.
+    Point write(
+            Point.Configuration cluster,
+            HeldSnapshots snapshots,
+            Map<String, BackupAccess> writers,
+            Optional<SavedLog> log)
+            throws IOException {
         ClusterImage image = cluster.image();
         directory = image.directory();
         Map<String, List<String>> partners = snapshots.heldBy(writers.keySet());
@@ -125,6 +136,7 @@ final class BackupRun implements RunLedger, Closeable {
         Map<String, byte[]> reusable =
                 partners.isEmpty() ? Map.of() : base.allReusable().bits();
         Point.Ref configuration;
+        Optional<Point.Ref> audit;
         try (RunPart own = new RunPart(repository, id, format, this);
                 parts) {
             for (String node : partners.keySet()) {
@@ -132,6 +144,7 @@ final class BackupRun implements RunLedger, Closeable {
             }
             parts.start(() -> writeHere(here, image, snapshots, own));
             parts.await();
+            audit = log.isPresent() ? AuditBackup.write(log.get(), base.audit(), own, id, report) : Optional.empty();
             // The configuration changes each time, and would make garbage of a pack that it shared.
             configuration = own.use(own.index.add("cluster.json", cluster));
             own.flush();
@@ -146,7 +159,8 @@ final class BackupRun implements RunLedger, Closeable {
                 new BackupResult.Summary(
                         id, Point.time(id).getEpochSecond(), report.messages(), report.bytes(), storedBytes),
                 configuration,
-                servers);
+                servers,
+                audit);
         repository.write(point, used, packs);
         return point;
     }

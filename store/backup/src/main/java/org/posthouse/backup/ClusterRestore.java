@@ -98,6 +98,9 @@ final class ClusterRestore {
         markCopy();
         host.addKeys(saved.keys());
         configuration.settings(point.id());
+        if (host.audit().isPresent()) {
+            AuditBackup.restore(host.audit().get(), job, point);
+        }
         for (String group : point.servers().keySet()) {
             configuration.server(group);
         }

@@ -281,7 +281,7 @@ final class Job implements Closeable {
         try (BackupRun run = new BackupRun(repository, catalog, Repository.FORMAT, now, lock::check, report)) {
             Point point;
             try {
-                point = run.write(configuration, snapshots, partners);
+                point = run.write(configuration, snapshots, partners, host.audit());
                 lock.confirm();
             } catch (IOException | RuntimeException e) {
                 run.abandon();

@@ -19,10 +19,15 @@ import org.posthouse.mailstore.service.StoreSnapshot;
 ///
 /// @param cluster a [Configuration]
 /// @param servers by storage group
-public record Point(BackupResult.Summary summary, Ref cluster, Map<String, Server> servers) {
+/// @param audit an [AuditBackup.Index]
+public record Point(BackupResult.Summary summary, Ref cluster, Map<String, Server> servers, Optional<Ref> audit) {
     /// A point's id is its time.
     public static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    Point(BackupResult.Summary summary, Ref cluster, Map<String, Server> servers) {
+        this(summary, cluster, servers, Optional.empty());
+    }
 
     /// A file in a pack.
     ///

@@ -32,6 +32,9 @@ final class PointManifest {
             out.writeObjectField("summary", point.summary());
             out.writeObjectField("cluster", point.cluster());
             out.writeObjectField("servers", point.servers());
+            if (point.audit().isPresent()) {
+                out.writeObjectField("audit", point.audit().get());
+            }
             out.writeObjectFieldStart(PACKS);
             for (String name : names) {
                 out.writeFieldName(name);

@@ -79,6 +79,7 @@ public final class OneNode extends DirectNode implements AutoCloseable {
     Runnable beforeEachImage = () -> {};
     Instant now = Instant.parse("2026-03-02T12:00:00Z");
     String dkimKeys = UUID.randomUUID().toString();
+    final MemoryLog audit = new MemoryLog();
 
     private final Path folder;
     private final TrustedClock clock = new TrustedClock(() -> now.toEpochMilli(), () -> now.toEpochMilli());
@@ -135,7 +136,14 @@ public final class OneNode extends DirectNode implements AutoCloseable {
         }
         on("vs1");
         secrets = new Secrets(this);
-        host = new BackupNode(this, Target::storage, this::mail, secrets, () -> dkimKeys, kept -> dkimKeys = kept);
+        host = new BackupNode(
+                this,
+                Target::storage,
+                this::mail,
+                secrets,
+                () -> dkimKeys,
+                kept -> dkimKeys = kept,
+                Optional.of(audit));
         jobs = new Jobs(host, new JobRunner("backup", () -> now.toEpochMilli(), Runnable::run));
         jobs.start();
     }

@@ -53,7 +53,8 @@ final class PartnerNode extends DirectNode implements Storage {
                 first::mail,
                 new Secrets(this),
                 () -> "",
-                _ -> {});
+                _ -> {},
+                Optional.empty());
         List<Offer> offers = new ArrayList<>(host.secrets().calls());
         offers.addAll(List.of(new SnapshotService(host).offer(), Partners.offer(host), RemoteFill.offer(host)));
         offers.add(new SavedBodies(host).offer());

@@ -35,7 +35,8 @@ public record KeyedChain(PrivateKey key, List<X509Certificate> chain, Set<String
     /// The same of certificates in any order.
     ///
     /// @throws GeneralSecurityException if none is the key's
-    static KeyedChain matching(PrivateKey key, List<X509Certificate> certificates) throws GeneralSecurityException {
+    public static KeyedChain matching(PrivateKey key, List<X509Certificate> certificates)
+            throws GeneralSecurityException {
         for (X509Certificate own : certificates) {
             if (fits(key, own)) {
                 return of(key, ordered(own, certificates));

@@ -20,6 +20,7 @@ import org.posthouse.operations.access.RoleOperations;
 import org.posthouse.operations.access.ScimOperations;
 import org.posthouse.operations.access.SecondAddressOperations;
 import org.posthouse.operations.access.SecondFactorOperations;
+import org.posthouse.operations.access.SyslogOperations;
 import org.posthouse.operations.access.ThunderbirdOperations;
 import org.posthouse.operations.access.TokenOperations;
 import org.posthouse.operations.access.WebAccessOperations;
@@ -170,6 +171,7 @@ public final class OperationCatalog {
             ValidateOperations.class,
             // Access
             AuditOperations.class,
+            SyslogOperations.class,
             OperatorOperations.class,
             WebAccessOperations.class,
             LdapOperations.class,

@@ -12,9 +12,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.posthouse.admin.Audit;
+import org.posthouse.admin.syslog.SyslogReceiver;
 import org.posthouse.backup.BackupRetention;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.MailSettings;
 import org.posthouse.cluster.tables.BackupStatus;
 import org.posthouse.compliance.Erasure;
 import org.posthouse.compliance.Erasure.Phase;
@@ -136,8 +137,13 @@ public record ErasureReceipt(
         }
         all.add(new Remains(
                 "the audit log",
-                end.plus(Audit.KEPT).toEpochSecond(),
+                end.plusDays(image.settings().get(MailSettings.AUDIT_DAYS)).toEpochSecond(),
                 "it has administrators' commands, and this one with its conditions"));
+        SyslogReceiver.of(image)
+                .ifPresent(receiver -> all.add(new Remains(
+                        "logins and audit entries at " + receiver.address(),
+                        0,
+                        "syslog has them; nodes keep the logins for 7 days")));
         Map<List<String>, List<Map.Entry<String, Remains>>> alike = erasure.nodes().entrySet().stream()
                 .flatMap(node -> node.getValue().remains().stream().map(left -> Map.entry(node.getKey(), left)))
                 .collect(Collectors.groupingBy(

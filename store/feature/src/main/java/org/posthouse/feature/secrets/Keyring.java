@@ -47,7 +47,8 @@ public final class Keyring {
         BACKUP,
         IMPORT,
         FEED,
-        OIDC
+        OIDC,
+        SYSLOG
     }
 
     /// Reads the keys, and writes nothing.
