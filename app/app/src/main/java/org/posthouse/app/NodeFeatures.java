@@ -23,6 +23,7 @@ import org.posthouse.agent.validation.NodeTest;
 import org.posthouse.backup.BackupFeature;
 import org.posthouse.certificates.NodeCertificates;
 import org.posthouse.compliance.ComplianceFeature;
+import org.posthouse.compliance.wipe.WipeFeature;
 import org.posthouse.delivery.AddressBook;
 import org.posthouse.delivery.ClusterOutgoing;
 import org.posthouse.delivery.DeliveryFeature;
@@ -290,6 +291,7 @@ final class NodeFeatures {
 
     private void addAdministration(PeerIdentity identity) throws IOException {
         features.add(new ComplianceFeature(node, imap::texts, features::eraseSteps));
+        features.addLate(new WipeFeature(node, () -> features.ofType(Feature.class)));
         features.add(new UndoFeature(node, Identities.KIND));
         features.addLate(new BackupFeature(node, secrets, keyFiles::allKeys, keyFiles::keep, syslog));
         features.addLate(new ProbeCall(node, setup, listen, egress, signing));

@@ -1,5 +1,6 @@
 package org.posthouse.replication;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -32,11 +33,16 @@ public interface GroupMember extends ReplicatedLog {
 
     /// Replaces the configuration `expected` by `members` in one change (joint consensus; compare and set). On
     /// the leader only. A new member must have been joined on its own process first. Success says nothing of
-    /// how far a new member has caught up: look at [View#followers] and at the member itself.
+    /// how far a new member has caught up: look at its [Follower] and at the member itself.
     CompletableFuture<Void> change(List<Member> expected, List<Member> members);
 
     /// Takes a snapshot now and purges the log behind it.
     CompletableFuture<Position> snapshot();
+
+    /// Returns the steps that take old entries out of this member's files.
+    ///
+    /// @throws IOException if its server does not run
+    LogWipe wipe() throws IOException;
 
     /// To a witness: which snapshots full replicas have, and so up to where its log may go. Does nothing on others.
     ///

@@ -27,6 +27,7 @@ import org.posthouse.link.Opening;
 import org.posthouse.mailstore.housekeeping.BodyBackup;
 import org.posthouse.mailstore.replica.StorageGroup;
 import org.posthouse.mailstore.service.MailStore;
+import org.posthouse.replication.GroupMember;
 
 /// A real node as its features see it. It exists before its agent, which needs their resource types to start.
 public final class AgentNode implements LocalNode, CallRoutes {
@@ -107,6 +108,11 @@ public final class AgentNode implements LocalNode, CallRoutes {
     @Override
     public Optional<StorageGroup> replica(String group) {
         return agent().flatMap(started -> started.group(group));
+    }
+
+    @Override
+    public Optional<GroupMember> member(String group) {
+        return agent().flatMap(started -> started.member(group));
     }
 
     @Override

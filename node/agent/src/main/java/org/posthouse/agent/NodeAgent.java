@@ -458,6 +458,12 @@ public final class NodeAgent implements AutoCloseable {
         return servers.known(virtualServer).flatMap(HostedServer::group);
     }
 
+    Optional<GroupMember> member(String group) {
+        return group.equals(ClusterImage.CLUSTER_GROUP)
+                ? cluster.member()
+                : servers.known(group).flatMap(HostedServer::member);
+    }
+
     /// Whether this node keeps the feature level from rising.
     public FormatHold formatHold() {
         return formatHold;

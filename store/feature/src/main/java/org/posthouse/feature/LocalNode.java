@@ -22,6 +22,7 @@ import org.posthouse.mailstore.StoreRuntime;
 import org.posthouse.mailstore.housekeeping.BodyBackup;
 import org.posthouse.mailstore.replica.StorageGroup;
 import org.posthouse.mailstore.service.MailStore;
+import org.posthouse.replication.GroupMember;
 
 /// Everything that a feature uses of the node it runs on. A feature is constructed before the node has started: until
 /// then the image is empty, no store is owned, and commands fail.
@@ -63,6 +64,11 @@ public interface LocalNode {
 
     /// Returns this node's replica of a storage group if it is open, whoever owns the group.
     default Optional<StorageGroup> replica(String group) {
+        return Optional.empty();
+    }
+
+    /// Returns this node's part in a Raft group while it has one: the cluster group, or a storage group.
+    default Optional<GroupMember> member(String group) {
         return Optional.empty();
     }
 

@@ -75,7 +75,8 @@ public final class StateNotes {
         return Math.min(log.getLastCommittedIndex(), log.getFlushIndex());
     }
 
-    private synchronized void write() {
+    /// Writes now, on this thread.
+    public synchronized void write() {
         RaftLog log = division.getRaftLog();
         if (ended || !log.isOpened()) {
             return;

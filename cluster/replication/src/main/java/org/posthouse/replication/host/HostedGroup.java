@@ -17,6 +17,7 @@ import org.posthouse.replication.GroupListener;
 import org.posthouse.replication.GroupMember;
 import org.posthouse.replication.GroupName;
 import org.posthouse.replication.HeldLock;
+import org.posthouse.replication.LogWipe;
 import org.posthouse.replication.Member;
 import org.posthouse.replication.MemberId;
 import org.posthouse.replication.Position;
@@ -543,6 +544,12 @@ public final class HostedGroup implements GroupMember, GroupMachine.Events {
     @Override
     public CompletableFuture<Position> snapshot() {
         return ifRunning(_ -> keeper.make());
+    }
+
+    @Override
+    public LogWipe wipe() throws IOException {
+        GroupServer now = server().orElseThrow(() -> new IOException("the replica is not running"));
+        return new HostedLogWipe(now, folder, snapshots, retention, keeper);
     }
 
     @Override

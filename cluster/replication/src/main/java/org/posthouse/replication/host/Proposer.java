@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
+import java.util.function.ToLongFunction;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
@@ -25,6 +26,7 @@ import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
 import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.posthouse.replication.GroupName;
 import org.posthouse.replication.RaftLimits;
@@ -44,6 +46,9 @@ import org.slf4j.LoggerFactory;
 /// has the same exception for both.
 final class Proposer {
     private static final Logger LOG = LoggerFactory.getLogger(Proposer.class);
+
+    /// In place of an index: nothing is appended during a hand-over.
+    private static final long HELD = -2;
 
     /// How soon a proposal that met a leadership transfer is tried again, and for how long.
     private static final long RETRY_MILLIS = 5;
@@ -129,17 +134,33 @@ final class Proposer {
 
     /// Appends a commit record as Ratis does it: under the server's monitor, which a change of role needs too.
     private void record() {
+        if (append(log -> log.appendMetadata(info.getCurrentTerm(), log.getLastCommittedIndex())) == HELD) {
+            records.later();
+        }
+    }
+
+    /// Appends a commit record even if it says nothing new, and returns its index; negative if that is not possible.
+    long mark() {
+        return append(log -> {
+            long index = log.getNextIndex();
+            var _ = log.appendEntry(
+                    LogProtoUtils.toLogEntryProto(log.getLastCommittedIndex(), info.getCurrentTerm(), index));
+            return index;
+        });
+    }
+
+    private long append(ToLongFunction<RaftLog> record) {
         underWay.incrementAndGet();
         try {
             if (held) {
-                records.later();
-                return;
+                return HELD;
             }
             synchronized (division) {
                 if (info.isLeader() && info.isAlive()) {
-                    RaftLog log = division.getRaftLog();
-                    progress.appended(log.appendMetadata(info.getCurrentTerm(), log.getLastCommittedIndex()));
+                    long index = record.applyAsLong(division.getRaftLog());
+                    progress.appended(index);
                     senders.appended();
+                    return index;
                 }
             }
         } catch (IllegalStateException e) {
@@ -149,6 +170,7 @@ final class Proposer {
         } finally {
             underWay.decrementAndGet();
         }
+        return RaftLog.INVALID_LOG_INDEX;
     }
 
     private RaftClientRequest request(Message message, RaftClientRequest.Type type) {

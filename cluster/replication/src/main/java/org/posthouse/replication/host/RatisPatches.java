@@ -13,6 +13,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.RaftLogBase;
+import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.util.AwaitForSignal;
 import org.apache.ratis.util.JvmPauseMonitor;
 import org.apache.ratis.util.Timestamp;
@@ -36,6 +38,7 @@ final class RatisPatches {
         GROUP_MANAGER("each replica will have one more thread"),
         REPLIES("followers will use more CPU"),
         ELECTION_TIMER("replicas that wait for their first election will use more CPU"),
+        LOG_FILE("deleted mail will stay in a log file until that is full"),
         LISTENER_TIMER("a new replica may deadlock when it becomes a voter; if so, kill and restart its node");
 
         private final String consequence;
@@ -56,7 +59,8 @@ final class RatisPatches {
         this.opener = opener;
     }
 
-    /// Patches a running server, and checks early that [#stopTimer] and [#resetElectionTimer] will work.
+    /// Patches a running server, and checks early that [#stopTimer], [#resetElectionTimer] and [#closeLogFile]
+    /// will work.
     ///
     /// @param finishHere see [ReplyExecutor]
     void serverStarted(RaftServer.Division division, ApplyPace pace, Predicate<Runnable> finishHere) {
@@ -79,6 +83,7 @@ final class RatisPatches {
             executor.set(division, new ReplyExecutor((ExecutorService) executor.get(division), finishHere));
         });
         attempt(Patch.ELECTION_TIMER, () -> followerState(division));
+        attempt(Patch.LOG_FILE, () -> read(division.getRaftLog(), "cache", "openSegment"));
     }
 
     /// Makes a follower's election timeout begin again. Takes no lock.
@@ -104,6 +109,32 @@ final class RatisPatches {
                 checksum.set(file, new LogChecksum());
             }
         });
+    }
+
+    /// Closes the open log file if it has an entry, as Ratis does when it has installed a snapshot.
+    void closeLogFile(RaftLog log, long index) {
+        attempt(Patch.LOG_FILE, () -> {
+            Object cache = read(log, "cache");
+            Object writer = read(log, "fileLogWorker");
+            Method close = method(writer, "closeLogSegment", LogSegment.class);
+            Method roll = method(cache, "rollOpenSegment", boolean.class);
+            try (var _ = ((RaftLogBase) log).writeLock()) {
+                Object open = read(cache, "openSegment");
+                if (((RaftLogBase) log).isOpened()
+                        && open != null
+                        && (long) read(open, "startIndex") <= index
+                        && (long) read(open, "endIndex") >= index) {
+                    close.invoke(writer, open);
+                    roll.invoke(cache, false);
+                }
+            }
+        });
+    }
+
+    private Method method(Object owner, String name, Class<?> parameter) throws NoSuchMethodException {
+        Method method = owner.getClass().getDeclaredMethod(name, parameter);
+        opener.accept(method);
+        return method;
     }
 
     /// Marks a listener's timer thread as finished; see [ListenerTimer].

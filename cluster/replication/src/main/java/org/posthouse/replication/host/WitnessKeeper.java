@@ -110,7 +110,7 @@ public final class WitnessKeeper implements Keeper {
     // ---- purging
 
     @Override
-    public void tidy() {
+    public synchronized void tidy() {
         RaftServer.Division running = division;
         if (running == null || !running.getRaftLog().isOpened() || fetching.get() != null) {
             return;
@@ -144,7 +144,7 @@ public final class WitnessKeeper implements Keeper {
                     || end - first > LOGS_MAX * limits.snapshots().entries();
             boolean needed = file[0] > now.byAll();
             boolean may = !needed || (tooLong && file[0] <= now.byOne());
-            if (!may || file[0] > applied) {
+            if (!may || file[0] > applied || file[0] >= end - 1) {
                 break;
             }
             dropsNeeded |= needed;

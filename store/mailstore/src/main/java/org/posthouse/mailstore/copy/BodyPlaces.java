@@ -15,6 +15,7 @@ import org.posthouse.mailstore.index.Rows;
 import org.posthouse.mailstore.replica.FrozenRows;
 import org.posthouse.mailstore.replica.RowCursor;
 import org.posthouse.mailstore.replica.StorageGroup;
+import org.posthouse.mailstore.segments.BlankRecords;
 import org.posthouse.mailstore.segments.SegmentRecord;
 import org.posthouse.mailstore.segments.Segments;
 import org.posthouse.replication.HeldLock;
@@ -99,8 +100,10 @@ final class BodyPlaces {
                     }
                     Rows.Place place = header.at(segment.getKey(), at);
                     // A later record wins, since a refused entry's id is given again.
-                    if (found.containsKey(header.bodyId())
-                            && segments.readRecord(place, header.bodyId(), header.offset()) != null) {
+                    byte[] record = found.containsKey(header.bodyId())
+                            ? segments.readRecord(place, header.bodyId(), header.offset())
+                            : null;
+                    if (record != null && !BlankRecords.isBlank(record)) {
                         found.get(header.bodyId()).put(header.offset(), place);
                     }
                     at += place.space();

@@ -117,7 +117,7 @@ public final class Compaction {
     }
 
     private List<Candidate> affordable(List<Candidate> wanted) {
-        boolean mayWrite = !budget.exhausted() && !heldByBackup();
+        boolean mayWrite = !budget.exhausted() && !ReplicaFolder.isHeld(group.folder());
         long bytesMax = Math.min(group.settings().segmentBytesMax(), budget.leftBytes());
         List<Candidate> chosen = new ArrayList<>();
         long bytes = 0;
@@ -129,10 +129,5 @@ public final class Compaction {
             }
         }
         return chosen;
-    }
-
-    private boolean heldByBackup() {
-        String[] held = group.folder().resolve(ReplicaFolder.HELD).toFile().list();
-        return held != null && held.length > 0;
     }
 }

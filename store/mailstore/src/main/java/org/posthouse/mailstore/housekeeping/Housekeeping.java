@@ -23,6 +23,7 @@ import org.posthouse.mailstore.index.Keys;
 import org.posthouse.mailstore.index.Meta;
 import org.posthouse.mailstore.replica.StorageGroup;
 import org.posthouse.mailstore.service.StoreService;
+import org.posthouse.replication.HeldLock;
 
 /// What a storage group does beside its work: on the owner, `Expire` entries; on every replica, compaction, scrubbing
 /// and summaries. Driven by [#tick], which its caller calls about every second with its monotonic clock, and which
@@ -209,8 +210,10 @@ public final class Housekeeping implements AutoCloseable {
         verifyFiles(nowNanos);
         group.settings().repairer().review(nowNanos);
         expire(nowNanos, now, expires);
-        repair.round(nowNanos);
-        compaction.round(nowNanos, now.compactEvery, crowded);
+        try (var _ = HeldLock.take(group.upkeep)) {
+            repair.round(nowNanos);
+            compaction.round(nowNanos, now.compactEvery, crowded);
+        }
         if (nowNanos - savedNanos >= SAVE_EVERY.toNanos()) {
             savedNanos = nowNanos;
             progress.save();
@@ -222,7 +225,9 @@ public final class Housekeeping implements AutoCloseable {
         if (yields) {
             return;
         }
-        scrubber.round(now, TimeUnit.SECONDS.toMillis(store.earliestSeconds()), Duration.ofNanos(nanos));
+        try (var _ = HeldLock.take(group.upkeep)) {
+            scrubber.round(now, TimeUnit.SECONDS.toMillis(store.earliestSeconds()), Duration.ofNanos(nanos));
+        }
         if (store.hasRoom()) {
             summarizer.ifPresent(Summarizer::run);
         }

@@ -74,6 +74,7 @@ public final class Index implements RowSource, AutoCloseable {
     private final WriteOptions patiently = new WriteOptions().setDisableWAL(true);
     private final RocksDB db;
     private final IndexDamage damage;
+    private final TableWipe wipe;
     private final StoreMemory memory;
     private final RowCache cache = new RowCache(this::get, () -> meter().rowsRead(1));
     private final Set<View> scanViews = ConcurrentHashMap.newKeySet();
@@ -132,7 +133,7 @@ public final class Index implements RowSource, AutoCloseable {
                 .setMaxBytesForLevelBase(64L << 20)
                 .setMaxBackgroundJobs(2)
                 .setMaxOpenFiles(128)
-                .setMaxManifestFileSize(4L << 20) // each snapshot copies it
+                .setMaxManifestFileSize(TableWipe.MANIFEST_BYTES_MAX)
                 .setStatsDumpPeriodSec(0)
                 .setKeepLogFileNum(2)
                 .setMaxLogFileSize(1L << 20)
@@ -151,6 +152,7 @@ public final class Index implements RowSource, AutoCloseable {
             closeOptions();
             throw new IOException("the index in " + folder + " cannot be opened: " + e.getMessage(), e);
         }
+        wipe = new TableWipe(db, folder, damage);
     }
 
     /// A memtable remembers for each table where its last row went; the next one mostly goes beside it. RocksDB's Java
@@ -445,6 +447,10 @@ public final class Index implements RowSource, AutoCloseable {
                 ? new UncheckedIOException(
                         "the index cannot be written, its disk rejects writes: " + refusal.get(), new IOException(e))
                 : damaged(e);
+    }
+
+    public TableWipe wipe() {
+        return wipe;
     }
 
     public IndexDamage damage() {

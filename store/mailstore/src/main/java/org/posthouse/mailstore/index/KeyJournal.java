@@ -68,6 +68,11 @@ public final class KeyJournal {
         }
     }
 
+    /// Drops the rows up to a log index. Under the group's `state`.
+    public static void forget(Index index, long upto) {
+        index.deleteRange(TABLE, key(upto + 1));
+    }
+
     /// Under the group's `state`.
     public static void clear(Index index) {
         index.deleteRange(TABLE, Keys.after(TABLE));

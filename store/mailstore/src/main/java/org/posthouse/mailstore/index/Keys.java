@@ -49,6 +49,7 @@ import org.posthouse.mailstore.encoding.ByteWriter;
 /// | `u` | | how far the last copy has come ([CopyBookmark]), local |
 /// | `v` | body | its [Rows.BodyRow]: a copy has yet to fetch it ([MissingBodies]), local |
 /// | `w` | body | nothing: a copy could not get it ([MissingBodies]), local |
+/// | `x` | segment | its row as it was when it was last wiped, local |
 /// | `z` | log index | the keys that the entry changed ([KeyJournal]), local |
 public final class Keys {
     public static final byte MAILBOX_NUMBER = '1';
@@ -84,6 +85,7 @@ public final class Keys {
     public static final byte BOOKMARK = 'u';
     public static final byte WANTED = 'v';
     public static final byte MISSING = 'w';
+    public static final byte WIPED = 'x';
     public static final byte JOURNAL = 'z';
 
     private Keys() {}
@@ -131,6 +133,14 @@ public final class Keys {
 
     public static byte[] segment(int number) {
         return ByteBuffer.allocate(5).put(SEGMENT).putInt(number).array();
+    }
+
+    public static byte[] wiped(int segment) {
+        return ByteBuffer.allocate(5).put(WIPED).putInt(segment).array();
+    }
+
+    public static int segmentOf(byte[] key) {
+        return ByteBuffer.wrap(key).getInt(1);
     }
 
     /// Of [#MAILBOX], or the beginning of all rows of a mailbox in another table.

@@ -34,13 +34,8 @@ public final class FrozenRows implements RowSource, AutoCloseable {
     /// As [StorageGroup#use].
     ///
     /// @throws StoreException `NOT_OPEN` if the replica was closed or replaced
-    HeldLock use() {
-        HeldLock using = group.use();
-        if (group.index() != index) {
-            using.close();
-            throw new StoreException(StoreException.Kind.NOT_OPEN, "the replica was replaced by a snapshot");
-        }
-        return using;
+    public HeldLock use() {
+        return group.use(index);
     }
 
     @Override

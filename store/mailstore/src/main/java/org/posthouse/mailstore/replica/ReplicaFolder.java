@@ -17,7 +17,13 @@ public final class ReplicaFolder {
     private ReplicaFolder() {}
 
     /// Whether a replica must keep its log, because a repaired state is about to take the place of its snapshot.
-    static boolean isBeingRepaired(Path replica) {
+    public static boolean isBeingRepaired(Path replica) {
         return Files.exists(replica.resolve(REMAINS).resolve(UNDER_WAY));
+    }
+
+    /// Whether a [LinkedSnapshot] of it is open.
+    public static boolean isHeld(Path replica) {
+        String[] held = replica.resolve(HELD).toFile().list();
+        return held != null && held.length > 0;
     }
 }

@@ -45,14 +45,15 @@ import org.posthouse.replication.SnapshotBuilder;
 ///
 /// 1. The index on disk never points at a body that is not: before RocksDB writes anything, [#syncIfOpen] syncs
 ///    the segments. If that fails, there or elsewhere, the process halts.
-/// 2. A checkpoint closes the open segment, flushes, and only links closed files. No file changes after it was
-///    closed.
+/// 2. A checkpoint closes the open segment, flushes, and only links closed files. No live record changes after its
+///    file was closed, nor does the file's checksum.
 /// 3. At start the live index is used only if every segment reaches the length that the index notes for it. What cannot
 ///    be opened because the disk takes nothing is not damaged, and stays.
 ///
 /// Locks: `state` is held while an entry is applied and by whoever changes the index otherwise (compaction,
 /// repair) or takes a view into the cache; `life` is held for reading by whoever uses index or segments, and
-/// for writing while they are opened, replaced or closed. Take `life` before `state`.
+/// for writing while they are opened, replaced or closed. `upkeep` keeps a wipe and a round of housekeeping apart.
+/// Take `upkeep` before `life`, and `life` before `state`.
 public final class StorageGroup implements ReplicatedState {
     private static final long DELETED_BYTES_MAX = 1L << 30;
 
@@ -65,6 +66,7 @@ public final class StorageGroup implements ReplicatedState {
     private final KnownMailboxes knownMailboxes = new KnownMailboxes();
     private final PublicReads publicReads = new PublicReads(this);
     public final ReentrantLock state = new ReentrantLock();
+    public final ReentrantLock upkeep = new ReentrantLock(true);
     private final ReentrantReadWriteLock life = new ReentrantReadWriteLock();
     private final TouchedMailboxes touched = new TouchedMailboxes();
     private final Watchers watchers = new Watchers();
@@ -181,6 +183,7 @@ public final class StorageGroup implements ReplicatedState {
     public void close() {
         gate.closed("the storage group was closed on this node");
         workingCopy.close();
+        cancelWipe();
         life.writeLock().lock();
         try {
             try {
@@ -196,6 +199,11 @@ public final class StorageGroup implements ReplicatedState {
             life.writeLock().unlock();
         }
         watchers.closed();
+    }
+
+    /// A wipe would keep the index open until all of it is rewritten.
+    private void cancelWipe() {
+        Optional.ofNullable(index).ifPresent(open -> open.wipe().cancel());
     }
 
     // ---- applying
@@ -438,6 +446,7 @@ public final class StorageGroup implements ReplicatedState {
     @Override
     public void restore(Path from, Position position) throws IOException {
         gate.closed("its state is being replaced by a snapshot");
+        cancelWipe();
         try (var _ = HeldLock.take(life.writeLock());
                 var _ = HeldLock.take(state)) {
             closeFiles();
@@ -476,6 +485,18 @@ public final class StorageGroup implements ReplicatedState {
         if (index == null) {
             using.close();
             throw new StoreException(Kind.NOT_OPEN, "the storage group is closed on this node");
+        }
+        return using;
+    }
+
+    /// As [#use], for work that has begun with this index.
+    ///
+    /// @throws StoreException `NOT_OPEN` if the replica was closed or replaced
+    public HeldLock use(Index expected) {
+        HeldLock using = use();
+        if (index != expected) {
+            using.close();
+            throw new StoreException(Kind.NOT_OPEN, "the replica was replaced by a snapshot");
         }
         return using;
     }

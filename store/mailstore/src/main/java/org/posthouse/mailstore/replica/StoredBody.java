@@ -23,6 +23,7 @@ import org.posthouse.mailstore.encoding.HeaderBlock;
 import org.posthouse.mailstore.index.Index;
 import org.posthouse.mailstore.index.Keys;
 import org.posthouse.mailstore.index.Rows;
+import org.posthouse.mailstore.segments.BlankRecords;
 import org.posthouse.mailstore.segments.SegmentRecord;
 import org.posthouse.mailstore.segments.Segments;
 
@@ -258,7 +259,7 @@ public final class StoredBody implements OpenBody {
     /// A piece as a [SegmentRecord] and its bytes: as it is stored, unless it had to be repaired.
     public byte[] record(int piece) throws IOException {
         Placed wanted = pieces.get(piece);
-        return intact(wanted, segments.readPinned(wanted.place, bodyId, wanted.offset));
+        return intact(wanted, read(wanted));
     }
 
     private byte[] readRecord(int piece) throws IOException {
@@ -266,11 +267,25 @@ public final class StoredBody implements OpenBody {
         if (piece == current && bytes.length == wanted.place.space()) {
             return bytes;
         }
-        byte[] record = segments.readPinned(wanted.place, bodyId, wanted.offset);
+        byte[] record = read(wanted);
         if (record == null) {
             throw new UnreadableException(unreadable(wanted));
         }
         return record;
+    }
+
+    /// Returns null if the record is damaged. A body that was deleted while it was open may have been wiped since.
+    private byte[] read(Placed piece) throws IOException {
+        byte[] record = segments.readPinned(piece.place, bodyId, piece.offset);
+        if (record != null && BlankRecords.isBlank(record) && !isLive(piece)) {
+            throw new StoreException(Kind.GONE, "the message body no longer exists");
+        }
+        return record;
+    }
+
+    private boolean isLive(Placed piece) {
+        byte[] place = StoreSource.of(group).read(index -> index.get(Keys.place(bodyId, piece.offset)));
+        return place != null && Rows.Place.decode(place).equals(piece.place);
     }
 
     private static String unreadable(Placed piece) {

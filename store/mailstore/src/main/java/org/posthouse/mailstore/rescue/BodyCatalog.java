@@ -22,6 +22,7 @@ import org.posthouse.mailstore.encoding.Hashes;
 import org.posthouse.mailstore.index.Keys;
 import org.posthouse.mailstore.index.Rows;
 import org.posthouse.mailstore.remains.ScratchRows;
+import org.posthouse.mailstore.segments.BlankRecords;
 import org.posthouse.mailstore.segments.BodyFrame;
 import org.posthouse.mailstore.segments.SegmentRecord;
 import org.posthouse.replication.DamagedFiles;
@@ -93,7 +94,9 @@ final class BodyCatalog {
             if (stored <= bytes.length - start
                     && Hashes.crc32c(bytes, start, stored) == header.crc32c()
                     && (aligned || rows.get(key) == null)) {
-                rows.put(key, new Rows.Place(files.size() - 1, at, header.length(), stored).encode());
+                if (!BlankRecords.isBlank(bytes, start, stored)) {
+                    rows.put(key, new Rows.Place(files.size() - 1, at, header.length(), stored).encode());
+                }
                 highestId = Math.max(highestId, header.bodyId());
             }
             at = start + stored;

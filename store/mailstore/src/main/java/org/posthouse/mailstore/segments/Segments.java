@@ -34,7 +34,8 @@ import org.posthouse.replication.HeldLock;
 import org.posthouse.replication.Manifest;
 
 /// The folder of body segments: append-only files named by number. One is open and grows by [#append]; all others are
-/// closed, never change, and are marked read-only once they are on disk. What a crash left behind the length that the
+/// closed, and are marked read-only once they are on disk. Only [BlankRecords] change them.
+/// What a crash left behind the length that the
 /// index notes is cut off at the next start, and the file is closed then.
 ///
 /// Appending belongs to the thread that applies the log; [#sync] and reading to any thread. Which records are alive
@@ -130,11 +131,15 @@ public final class Segments implements Closeable {
         Set<Integer> numbers = new TreeSet<>();
         try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, "*.seg")) {
             for (Path file : found) {
-                String name = file.getFileName().toString();
-                numbers.add(Integer.parseInt(name.substring(0, name.length() - 4), 16));
+                numbers.add(numberOf(file));
             }
         }
         return numbers;
+    }
+
+    public static int numberOf(Path file) {
+        String name = file.getFileName().toString();
+        return Integer.parseInt(name.substring(0, name.length() - 4), 16);
     }
 
     public long lengthOnDisk(int number) throws IOException {

@@ -19,9 +19,11 @@ import java.util.concurrent.locks.LockSupport;
 import org.posthouse.mailsim.jvm.SeededScheduler;
 import org.posthouse.mailsim.jvm.SimProcess;
 import org.posthouse.replication.CatchUp;
+import org.posthouse.replication.Durable;
 import org.posthouse.replication.GroupListener;
 import org.posthouse.replication.GroupMember;
 import org.posthouse.replication.GroupName;
+import org.posthouse.replication.LogWipe;
 import org.posthouse.replication.Manifest;
 import org.posthouse.replication.Member;
 import org.posthouse.replication.MemberId;
@@ -230,6 +232,40 @@ public final class SeededMember implements GroupMember {
             taken.complete(state.applied());
         });
         return taken;
+    }
+
+    /// The group's entries are in memory, so only old snapshots have to go.
+    @Override
+    public LogWipe wipe() {
+        return new LogWipe() {
+            @Override
+            public Path snapshotFolders() {
+                return folder;
+            }
+
+            @Override
+            public Mark mark() throws IOException {
+                if (readyTerm == 0) {
+                    throw new IOException("the leader is changing");
+                }
+                return new Mark(disk.length - 1L, true);
+            }
+
+            @Override
+            public long endFile(long index) {
+                return index - 1;
+            }
+
+            @Override
+            public void drop(long upto) throws IOException {
+                for (Path snapshot : Durable.list(folder)) {
+                    if (Files.exists(snapshot.resolve(Manifest.NAME))
+                            && !disk.snapshot.map(Recovery.Snapshot::folder).equals(Optional.of(snapshot))) {
+                        Durable.deleteTree(snapshot);
+                    }
+                }
+            }
+        };
     }
 
     @Override
