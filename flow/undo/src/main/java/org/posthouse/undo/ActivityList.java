@@ -19,7 +19,7 @@ import org.posthouse.mailstore.records.StoreKinds;
 /// What logins have done in an account, the latest first.
 public record ActivityList(List<LoginSummary> logins, List<Deed> changes) {
     public static final int CHANGES_MAX = 1000;
-    private static final int LOGINS_MAX = 1000;
+    public static final int LOGINS_MAX = 1000;
 
     /// @param user who logged in: the account's user, or somebody with whom they share
     /// @param address a phone's latest; `""` for the logins of others

@@ -24,7 +24,8 @@ import org.posthouse.services.machine.Installation;
 
 /// One call with arguments and result in JSON. Uploads and downloads lie in a folder of their own while it runs.
 public final class JsonCall {
-    private static final int BYTES_MAX = 32 << 20;
+    /// Of a result, and of a download.
+    public static final int BYTES_MAX = 32 << 20;
 
     private final Declaration operation;
     private final Installation workplace;

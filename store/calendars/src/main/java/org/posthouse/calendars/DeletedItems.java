@@ -7,12 +7,14 @@ import static org.posthouse.calendars.DeletionRecords.SUM;
 import static org.posthouse.calendars.DeletionRecords.TEXTS;
 import static org.posthouse.calendars.DeletionRecords.USERS;
 
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.posthouse.calendars.DeletionRecords.Entry;
 import org.posthouse.calendars.DeletionRecords.Sum;
@@ -20,6 +22,7 @@ import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.housekeeping.Retention;
 import org.posthouse.mailstore.records.Records;
 import org.posthouse.mailstore.remote.DeletedMail;
+import org.posthouse.mailstore.remote.UserMail;
 import org.posthouse.mailstore.service.MailStore;
 
 /// The events, tasks, contacts and collections that a user has deleted lately. They are listed like [DeletedMail], in
@@ -125,7 +128,10 @@ public record DeletedItems(UserCollections owner) {
     }
 
     private LostItem lost(String key, Entry entry) {
-        String text = owner.records(TEXTS).get(key).orElseThrow(CollectionChange::overtaken);
+        return lost(entry, owner.records(TEXTS).get(key).orElseThrow(CollectionChange::overtaken));
+    }
+
+    private static LostItem lost(Entry entry, String text) {
         StoredItem item = new StoredItem(entry.uid(), entry.summary(), text);
         return new LostItem(entry.collection(), entry.folder(), entry.name(), entry.seconds(), item);
     }
@@ -135,6 +141,20 @@ public record DeletedItems(UserCollections owner) {
                 .entries("")
                 .filter(row -> !row.getValue().wholeCollection())
                 .map(row -> lost(row.getKey(), row.getValue()));
+    }
+
+    /// Reads them from any process.
+    public static void forEach(UserMail mail, Consumer<LostItem> each) throws IOException {
+        Map<String, Entry> entries = new HashMap<>();
+        ENTRIES.forEach(mail, "", entries::put);
+        if (!entries.isEmpty()) {
+            TEXTS.forEach(mail, "", (key, text) -> {
+                Entry entry = entries.get(key);
+                if (entry != null && !entry.wholeCollection()) {
+                    each.accept(lost(entry, text));
+                }
+            });
+        }
     }
 
     /// Returns an event's summary or a contact's name.

@@ -81,6 +81,17 @@ public sealed interface ComplianceRequest<R> {
         }
     }
 
+    /// @param own the stored name of an account whose every message counts; `""` for none
+    /// @param queued whether to look into the queue, instead of the folders
+    record FindAddresses(UserSet users, List<String> addresses, String own, boolean queued, ScanPosition from)
+            implements ComplianceRequest<AddressScan.Page> {
+        @Override
+        public AddressScan.Page run(ComplianceJobs jobs) {
+            AddressScan scan = new AddressScan(jobs.server, addresses, own);
+            return queued ? scan.queue(from) : scan.folders(users, from);
+        }
+    }
+
     record StartRemoval(String id, String by, UserSet users, MailQuery query, boolean permanent)
             implements ComplianceRequest<MailRemoval.Summary[]> {
         @Override

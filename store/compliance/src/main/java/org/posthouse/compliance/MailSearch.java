@@ -324,7 +324,7 @@ public final class MailSearch extends PagedScan {
                         .allMatch(test -> test.names.stream().anyMatch(name -> test.isIn(headers, name)));
     }
 
-    private static String field(OpenMessage message, String name) throws IOException {
+    static String field(OpenMessage message, String name) throws IOException {
         int[] text = FieldText.readable(message.headers().first(name))
                 .codePoints()
                 .limit(FIELD_CHARS_MAX)

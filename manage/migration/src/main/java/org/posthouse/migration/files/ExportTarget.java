@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.function.UnaryOperator;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.apache.commons.io.file.PathUtils;
@@ -17,17 +18,25 @@ import org.posthouse.files.AtomicFiles;
 import org.posthouse.formats.LogText;
 
 /// The new folder or zip file of an export, for its owner's eyes only. It gets its name when it is complete.
-final class ExportTarget implements AutoCloseable {
+public final class ExportTarget implements AutoCloseable {
+    /// Where a zip file has the export.
+    public static final String ZIP_FOLDER = "Maildir/";
+
     private final Path target;
     private final Path partial;
     /// Null for a folder.
     private final ZipOutputStream zip;
 
-    interface Content {
+    public interface Content {
         void writeTo(OutputStream out) throws IOException;
     }
 
     ExportTarget(Path given, boolean zipped) throws IOException {
+        this(given, zipped, UnaryOperator.identity());
+    }
+
+    /// @param filter gets the stream to a zip file
+    public ExportTarget(Path given, boolean zipped, UnaryOperator<OutputStream> filter) throws IOException {
         target = given.toAbsolutePath().normalize();
         if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)
                 && (zipped
@@ -38,14 +47,16 @@ final class ExportTarget implements AutoCloseable {
         Path parent = Files.createDirectories(target.getParent());
         String prefix = target.getFileName() + ".partial-";
         partial = zipped ? Files.createTempFile(parent, prefix, "") : Files.createTempDirectory(parent, prefix);
-        zip = zipped ? new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(partial))) : null;
+        zip = zipped
+                ? new ZipOutputStream(new BufferedOutputStream(filter.apply(Files.newOutputStream(partial))))
+                : null;
     }
 
     void directory(String name) throws IOException {
         if (zip == null) {
             Files.createDirectories(path(name));
         } else {
-            zip.putNextEntry(new ZipEntry("Maildir/" + name + "/"));
+            zip.putNextEntry(new ZipEntry(ZIP_FOLDER + name + "/"));
         }
     }
 
@@ -55,7 +66,7 @@ final class ExportTarget implements AutoCloseable {
 
     void file(String name, Instant modified, Content content) throws IOException {
         if (zip != null) {
-            zip.putNextEntry(new ZipEntry("Maildir/" + name).setLastModifiedTime(FileTime.from(modified)));
+            zip.putNextEntry(new ZipEntry(ZIP_FOLDER + name).setLastModifiedTime(FileTime.from(modified)));
             content.writeTo(zip);
             return;
         }
@@ -67,6 +78,12 @@ final class ExportTarget implements AutoCloseable {
             content.writeTo(out);
         }
         Files.setLastModifiedTime(file, FileTime.from(modified));
+    }
+
+    /// Adds a file to a zip, outside the export.
+    public void beside(String name, Content content) throws IOException {
+        zip.putNextEntry(new ZipEntry(name));
+        content.writeTo(zip);
     }
 
     /// Takes over a file; not for a zip.
@@ -82,7 +99,7 @@ final class ExportTarget implements AutoCloseable {
         return path;
     }
 
-    void complete() throws IOException {
+    public void complete() throws IOException {
         if (zip != null) {
             zip.close();
         }

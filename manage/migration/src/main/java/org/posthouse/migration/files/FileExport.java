@@ -58,20 +58,29 @@ public final class FileExport {
             throw new IOException(mail.user() + " has no folder " + LogText.quoted(only));
         }
         try (ExportTarget target = new ExportTarget(to, format == Format.ZIP)) {
-            FileExport export = new FileExport(mail, target, progress);
-            List<ItemImport.Count> items = !only.isEmpty()
-                    ? List.of()
-                    : HeldMail.isAccount(mail.user())
-                            ? HeldItemFiles.write(mail, target)
-                            : CollectionFiles.write(mail, target);
-            FileReport report = export.write(folders, format == Format.MBOX, items);
-            Map<Long, String> names = new TreeMap<>();
-            folders.forEach(folder -> names.put(folder.id(), folder.name()));
-            String file = (format == Format.MBOX ? RecordFile.AMONG_MBOXES + "/" : "") + RecordFile.NAME;
-            report = report.noting(RecordFile.write(mail, only.isEmpty(), names, target, file));
+            FileReport report = new FileExport(mail, target, progress).run(folders, only.isEmpty(), format);
             target.complete();
             return report;
         }
+    }
+
+    /// Adds a whole account to an archive that the caller completes.
+    public static FileReport into(ExportTarget zip, UserMail mail, Consumer<String> progress) throws IOException {
+        return new FileExport(mail, zip, progress).run(mail.folders(), true, Format.ZIP);
+    }
+
+    /// @param whole whether to add the calendars, contacts and the account's settings
+    private FileReport run(List<UserMail.Folder> folders, boolean whole, Format format) throws IOException {
+        List<ItemImport.Count> items = !whole
+                ? List.of()
+                : HeldMail.isAccount(mail.user())
+                        ? HeldItemFiles.write(mail, target)
+                        : CollectionFiles.write(mail, target);
+        FileReport report = write(folders, format == Format.MBOX, items);
+        Map<Long, String> names = new TreeMap<>();
+        folders.forEach(folder -> names.put(folder.id(), folder.name()));
+        String file = (format == Format.MBOX ? RecordFile.AMONG_MBOXES + "/" : "") + RecordFile.NAME;
+        return report.noting(RecordFile.write(mail, whole, names, target, file));
     }
 
     private FileReport write(List<UserMail.Folder> folders, boolean mbox, List<ItemImport.Count> collections)

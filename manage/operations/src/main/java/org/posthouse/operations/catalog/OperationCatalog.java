@@ -40,6 +40,7 @@ import org.posthouse.operations.cluster.SiteOperations;
 import org.posthouse.operations.cluster.StatusOperations;
 import org.posthouse.operations.config.ApplyOperations;
 import org.posthouse.operations.config.ConfigOperations;
+import org.posthouse.operations.disclosure.AccessRequestOperations;
 import org.posthouse.operations.flow.CertificateOperations;
 import org.posthouse.operations.flow.ConnectorOperations;
 import org.posthouse.operations.flow.DmarcOperations;
@@ -151,6 +152,7 @@ public final class OperationCatalog {
             SpamOperations.class,
             TraceOperations.class,
             // Stored mail
+            AccessRequestOperations.class,
             BackupOperations.class,
             FolderOperations.class,
             FolderMoveOperations.class,

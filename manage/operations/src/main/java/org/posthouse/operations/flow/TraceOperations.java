@@ -74,6 +74,35 @@ public final class TraceOperations {
         }
     }
 
+    /// Returns a page of all that the caller may see of some addresses.
+    ///
+    /// @param next as the page before has it; `""` at first
+    public static Page page(Invocation call, List<String> addresses, int max, String next) throws IOException {
+        var cursor = Optional.of(next).filter(text -> !text.isEmpty()).map(TraceSearch.Cursor::parse);
+        return search(call, call.image(), addresses, 0, Long.MAX_VALUE, max, cursor);
+    }
+
+    private static Page search(
+            Invocation call,
+            ClusterImage image,
+            List<String> terms,
+            long from,
+            long before,
+            int max,
+            Optional<TraceSearch.Cursor> next)
+            throws IOException {
+        ClusterControl control = call.control();
+        Optional<DomainScope> scope = DomainScope.of(control);
+        ClusterImage whole = scope.isPresent() ? control.uncutImage() : image;
+        TraceSearch search = new TraceSearch(
+                image.nodes().keySet(),
+                (node, query) -> control.calls().callNode(node, TraceService.FIND, query),
+                steps -> scope.map(own -> new TraceView(own.authorization(), whole, steps).visible())
+                        .orElse(steps));
+        List<String> within = scope.map(DomainScope::domains).orElse(List.of());
+        return search.page(new TraceQuery(terms, within, from, TracePosition.at(before), max), next);
+    }
+
     @Op(name = "trace", needs = TRACE, is = REPORT, help = "Show what happened to a message, from receipt to delivery.")
     public record Find(
             @Arg(
@@ -119,16 +148,7 @@ public final class TraceOperations {
                 throw new UsageException("the period is empty: 'since' must be before 'until'");
             }
             ClusterImage image = call.image();
-            ClusterControl control = call.control();
-            Optional<DomainScope> scope = DomainScope.of(control);
-            ClusterImage whole = scope.isPresent() ? control.uncutImage() : image;
-            TraceSearch search = new TraceSearch(
-                    image.nodes().keySet(),
-                    (node, query) -> control.calls().callNode(node, TraceService.FIND, query),
-                    steps -> scope.map(own -> new TraceView(own.authorization(), whole, steps).visible())
-                            .orElse(steps));
-            List<String> within = scope.map(DomainScope::domains).orElse(List.of());
-            Page page = search.page(new TraceQuery(terms(image), within, from, TracePosition.at(before), max), next);
+            Page page = search(call, image, terms(image), from, before, max, next);
             page.gaps().forEach(call::tell);
             if (!page.next().isEmpty()) {
                 call.tell("For older messages, add --next " + page.next() + " or raise --max.");
