@@ -284,7 +284,7 @@ public final class MailSettings {
     public static final Setting<Integer> AUDIT_DAYS = add(
             "audit-days",
             "400",
-            number("days from 1 to 3999", "[1-9]\\d{0,2}|[1-3]\\d{3}"),
+            number("days from 30 to 3999", "[3-9]\\d|[1-9]\\d\\d|[1-3]\\d{3}"), // Nobody wipes fresh tracks.
             "How long the entries of the audit log are kept.");
     public static final Setting<Long> AUDIT_SIZE_MAX = add(
             "audit-size-max",

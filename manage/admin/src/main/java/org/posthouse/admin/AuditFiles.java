@@ -195,8 +195,8 @@ final class AuditFiles {
         }
     }
 
-    /// The newest of these and of its own that fit the limits. Age counts from the newest segment at the latest, so a
-    /// clock that jumps ahead deletes nothing by itself.
+    /// The newest of these and of its own that fit the limits. The age of entries counts from the newest segment at the
+    /// latest, so a clock that jumps ahead deletes none by itself.
     Set<String> worthKeeping(Map<String, Long> others, long now) {
         Map<String, Long> used = new HashMap<>();
         Set<String> kept = new HashSet<>();
@@ -214,7 +214,7 @@ final class AuditFiles {
         others.forEach((name, length) -> all.merge(name, length, Math::max));
         long newest = all.isEmpty() ? now : Long.parseLong(all.lastKey().split("\\.", -1)[1]);
         String oldest = day(AuditEntry.time(Math.min(now, newest) - keptFor.toMillis()));
-        String oldestLogins = day(AuditEntry.time(Math.min(now, newest) - LOGINS_KEPT.toMillis()));
+        String oldestLogins = day(AuditEntry.time(now - LOGINS_KEPT.toMillis()));
         all.keySet().removeIf(name -> name.compareTo(shelf(name).equals(LOGINS) ? oldestLogins : oldest) < 0);
         all.replaceAll((_, length) -> Math.max(length, shelfBytesMax / SEGMENTS_MAX));
         return all;

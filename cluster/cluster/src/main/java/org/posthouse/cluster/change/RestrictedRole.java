@@ -41,6 +41,10 @@ public final class RestrictedRole {
             case Command.SetClusterProperty c
             when c.property().strip().equalsIgnoreCase(MailSettings.WEB_URL.name()) ->
                 trust("say where password links lead");
+            case Command.SetClusterProperty c
+            when c.property().strip().equalsIgnoreCase(MailSettings.AUDIT_DAYS.name())
+                    || c.property().strip().equalsIgnoreCase(MailSettings.AUDIT_SIZE_MAX.name()) ->
+                trust("say how much of the audit log is kept");
             case RecoverGroup _ -> trust("recover a virtual server");
             case ProviderCommand _, UserImportCommand.Provision _ -> trust(PROVIDERS);
             case AcmeCommand.RequestCertificate _, AcmeCommand.StopAcme _ -> trust("say where certificates come from");
