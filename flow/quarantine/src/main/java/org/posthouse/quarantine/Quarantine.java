@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.posthouse.clock.TrustedClock;
+import org.posthouse.cluster.Capability;
 import org.posthouse.delivery.DeliveryIds;
 import org.posthouse.delivery.DeliveryPlan;
 import org.posthouse.delivery.Incident;
@@ -34,6 +36,7 @@ import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.Usage;
 import org.posthouse.mailstore.actions.Action;
 import org.posthouse.mailstore.actions.NewBody;
+import org.posthouse.mailstore.erased.Tombstone;
 import org.posthouse.mailstore.index.MessageRow;
 import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.Records;
@@ -219,6 +222,19 @@ public final class Quarantine implements IncidentSink {
                 .open(row(number)
                         .orElseThrow(() -> new StoreException(StoreException.Kind.GONE, "the message was deleted"))
                         .bodyId());
+    }
+
+    /// Tells restores that a message was taken out of some mailboxes, or is back there.
+    void note(Tombstone.Kind kind, Held message, List<Held.Recipient> whom, Site site) {
+        if (site.image().get().has(Capability.ERASURE)) {
+            Map<String, List<String>> prints = new TreeMap<>();
+            row(message.number())
+                    .flatMap(row -> Tombstone.print(store, row.bodyId(), 0))
+                    .ifPresent(print -> whom.stream()
+                            .filter(each -> each.storedAs() != null)
+                            .forEach(each -> prints.put(each.storedAs(), List.of(print))));
+            Tombstone.record(store, kind, latest().toEpochMilli(), prints);
+        }
     }
 
     /// Changes a record, under its [#lock]. With its last recipient the message goes.

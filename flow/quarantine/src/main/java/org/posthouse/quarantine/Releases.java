@@ -23,6 +23,7 @@ import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.OpenBody;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.actions.Action;
+import org.posthouse.mailstore.erased.Tombstone;
 import org.posthouse.mailstore.records.Records;
 import org.posthouse.mailstore.service.MailStore;
 import org.posthouse.sharing.ClusterStores;
@@ -51,6 +52,7 @@ record Releases(Quarantine quarantine, Mailer mailer) {
             boolean taken = message.incident().source() == Incident.Source.STORE;
             if (taken) {
                 quarantine.inParallel(some.stream(), each -> putBack(message, each));
+                quarantine.note(Tombstone.Kind.RELEASED, message, some, mailer.site());
             } else {
                 send(
                         message,

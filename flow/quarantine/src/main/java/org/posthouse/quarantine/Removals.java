@@ -18,6 +18,7 @@ import org.posthouse.mailstore.RecordCodec;
 import org.posthouse.mailstore.RecordLifetime;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.actions.Action;
+import org.posthouse.mailstore.erased.Tombstone;
 import org.posthouse.mailstore.index.MessageRow;
 import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.Records;
@@ -99,6 +100,7 @@ record Removals(Quarantine quarantine, Site site) {
     }
 
     private Set<Held.Recipient> remove(Held message) {
+        quarantine.note(Tombstone.Kind.TAKEN, message, message.recipients(), site);
         Set<Held.Recipient> removed = ConcurrentHashMap.newKeySet();
         quarantine.inParallel(
                 message.recipients().stream(),

@@ -3,6 +3,7 @@ package org.posthouse.quarantine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -14,8 +15,11 @@ import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Annotation;
 import org.posthouse.mailstore.Mailbox;
+import org.posthouse.mailstore.OpenBody;
 import org.posthouse.mailstore.actions.Action;
 import org.posthouse.mailstore.actions.Queued;
+import org.posthouse.mailstore.erased.Tombstone;
+import org.posthouse.mailstore.erased.Tombstones;
 import org.posthouse.mailstore.index.DeletedRow;
 import org.posthouse.mailstore.index.MessageRow;
 import org.posthouse.mailstore.index.PublicMetadata;
@@ -39,7 +43,7 @@ class RemovalTest extends QuarantineFixture {
                         .preview(new QuarantineFilter("", EVE, "", "", "", "", date + 1))
                         .copies())
                 .isEmpty();
-        for (int entries = 0; entries <= 7; entries++) {
+        for (int entries = 0; entries <= 8; entries++) {
             assertThat(control.recall().preview(which).copies())
                     .hasSize(2)
                     .allMatch(copy -> copy.read() && copy.seconds() == date);
@@ -47,6 +51,27 @@ class RemovalTest extends QuarantineFixture {
             assertThat(subjects("")).containsExactly("other");
             twice(entries, () -> control.release(QuarantineFilter.ofId(ID), "", true, "me"));
             assertThat(mail(BOB)).map(each -> each.row().flags()).containsExactly(flags);
+        }
+    }
+
+    @Test
+    void restoresAreToldOfARecallAndOfItsUndo() throws IOException {
+        deliver("phishing", Flags.NONE, ANN, BOB);
+        MessageRow row = mail(ANN).getFirst().row();
+        control.recall().take(ID, about("phishing", ""), "me");
+        assertThat(List.of(barred(ANN, row), barred(BOB, row), barred(ADMIN, row)))
+                .containsExactly(true, true, false);
+        control.release(QuarantineFilter.ofId(ID), "", true, "me");
+        assertThat(barred(ANN, row)).isFalse();
+    }
+
+    private boolean barred(String user, MessageRow row) throws IOException {
+        Tombstones ledger = new Tombstones();
+        Tombstone.ALL.in(store).all().forEach(ledger::add);
+        try (OpenBody body = store.bodies().open(row.bodyId())) {
+            return ledger.mailOf(store.source().stored(user), 0)
+                    .find(1, 1, store.bodies().find(row.bodyId()).orElseThrow(), () -> body.stream(0, body.length()))
+                    .isPresent();
         }
     }
 
@@ -68,7 +93,7 @@ class RemovalTest extends QuarantineFixture {
         deleteAll(ANN);
         deleteAll(BOB);
         List<String> before = undeletable(ANN);
-        for (int entries = 0; entries <= 7; entries++) {
+        for (int entries = 0; entries <= 8; entries++) {
             assertThat(control.recall().preview(about("phishing", "")).copies())
                     .hasSize(2)
                     .allMatch(copy -> copy.deleted() && copy.read());

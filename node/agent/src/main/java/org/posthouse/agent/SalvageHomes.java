@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
+import org.posthouse.cluster.Capability;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.recovery.CopyRepair;
@@ -28,6 +29,7 @@ import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.MoveScope;
 import org.posthouse.mailstore.StoreRuntime;
 import org.posthouse.mailstore.apply.Ancestry;
+import org.posthouse.mailstore.erased.Tombstones;
 import org.posthouse.mailstore.move.StoredCopy;
 import org.posthouse.mailstore.remote.StoreAnswers;
 import org.posthouse.mailstore.remote.UserMail;
@@ -142,16 +144,36 @@ record SalvageHomes(
             servers.put(user.storedAs(), user.virtualServer());
             servers.put(HeldMail.account(user.storedAs()), user.virtualServer());
         });
-        return account -> Optional.ofNullable(
-                        account.isUser() ? servers.get(account.owner()) : moved.getOrDefault(account, group))
-                .map(server -> new Salvage.Home(
-                        server,
-                        new UserMail(
-                                request -> send(server, request),
-                                account.owner(),
-                                account.owner(),
-                                CALL.timeout(),
-                                StoreRuntime.system())));
+        return new Salvage.Homes() {
+            @Override
+            public Optional<Salvage.Home> of(MoveScope account) {
+                return Optional.ofNullable(
+                                account.isUser() ? servers.get(account.owner()) : moved.getOrDefault(account, group))
+                        .map(server -> new Salvage.Home(server, mail(server, account.owner())));
+            }
+
+            @Override
+            public Tombstones erased() throws IOException {
+                return erasures();
+            }
+        };
+    }
+
+    /// Entries stay where they were made, also when their user moves.
+    private Tombstones erasures() throws IOException {
+        ClusterImage image = cluster.get().linearizable(IMAGE_WITHIN);
+        Tombstones erasures = new Tombstones();
+        erasures.addUsers(image);
+        for (var server : image.virtualServers().entrySet()) {
+            if (image.has(Capability.ERASURE) && server.getValue().opened().isPresent()) {
+                erasures.addMail(mail(server.getKey(), Mailbox.SHARED));
+            }
+        }
+        return erasures;
+    }
+
+    private UserMail mail(String server, String account) {
+        return new UserMail(request -> send(server, request), account, account, CALL.timeout(), StoreRuntime.system());
     }
 
     private byte[] send(String group, byte[] request) throws IOException {

@@ -132,7 +132,7 @@ record AccountFill(
             throws IOException {
         Point.Item[] items = {};
         try {
-            items = reader.read(listing, Point.Item[].class);
+            items = reader.items(listing);
         } catch (DamagedException e) {
             lost.computeIfAbsent(e.getMessage(), _ -> new UidSet.Builder()).add(first, last);
         }

@@ -1,11 +1,13 @@
 package org.posthouse.backup;
 
 import java.io.IOException;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// What a run can build on: the newest restore point, overlaid with the checkpoints of the runs that failed since.
@@ -52,6 +54,14 @@ final class BackupBase {
 
     boolean reusable(String pack) {
         return firstCopies.contains(pack) && (Repository.copies(pack).size() == 1 || secondCopies.contains(pack));
+    }
+
+    void avoid(Predicate<String> packs) {
+        PackSet.ofBits(firstCopies.bits()).stream().filter(packs).forEach(firstCopies::remove);
+    }
+
+    Collection<BackupCheckpoint.Account> resumedAccounts() {
+        return resumed.values();
     }
 
     PackSet allReusable() {

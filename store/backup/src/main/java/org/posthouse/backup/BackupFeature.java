@@ -59,6 +59,7 @@ public final class BackupFeature implements Feature {
         return List.of(new Tick("backup-schedule", SCHEDULE_EVERY, () -> {
             jobs.tick(BackupSchedule.BACKUP);
             jobs.tick(BackupSchedule.DRILL);
+            jobs.tickErasures();
         }));
     }
 

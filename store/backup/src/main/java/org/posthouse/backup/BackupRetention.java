@@ -41,6 +41,18 @@ public record BackupRetention(int days, int weeks, int months, int years) {
         return days >= other.days && weeks >= other.weeks && months >= other.months && years >= other.years;
     }
 
+    /// How long a point can stay, while others follow at an interval.
+    Duration longest(Duration every) {
+        int[] counts = {1, days, weeks, months, years};
+        int[] periodDays = {1, 1, 7, 31, 366};
+        long millis = 0;
+        for (int i = 0; i < counts.length; i++) {
+            millis = Math.max(
+                    millis, counts[i] * Math.max(Duration.ofDays(periodDays[i]).toMillis(), every.toMillis()));
+        }
+        return Duration.ofMillis(millis);
+    }
+
     Set<String> kept(NavigableSet<String> ids) {
         Set<String> kept = new TreeSet<>(
                 ids.tailSet(Point.TIME.format(Point.time(ids.last()).minus(Duration.ofDays(1))), false));

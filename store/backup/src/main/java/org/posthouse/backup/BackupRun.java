@@ -20,6 +20,7 @@ import org.posthouse.backup.storage.Sha256;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.feature.SavedLog;
+import org.posthouse.mailstore.erased.Tombstones;
 import org.posthouse.mailstore.housekeeping.BodyUse;
 import org.posthouse.mailstore.service.StoreSnapshot;
 import org.slf4j.Logger;
@@ -111,6 +112,11 @@ final class BackupRun implements RunLedger, Closeable {
                     + newest + "'");
         }
         return time.isAfter(now) ? time : now;
+    }
+
+    /// Lets the point build on no pack that has erased data. It comes before [#write].
+    void avoid(Tombstones ledger) throws IOException {
+        ErasedPacks.avoid(repository, catalog, ledger, base);
     }
 
     /// Stores all objects of the point. It counts only after [#commit].

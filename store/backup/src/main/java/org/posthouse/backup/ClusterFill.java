@@ -64,8 +64,7 @@ final class ClusterFill implements AutoCloseable {
         while (!accounts.isEmpty()) {
             ClusterImage image = host.image();
             Map<String, List<Pending>> shares = accounts.stream()
-                    .collect(Collectors.groupingBy(
-                            each -> nodeFor(image, each.group()), TreeMap::new, Collectors.toList()));
+                    .collect(Collectors.groupingBy(each -> nodeFor(image, each), TreeMap::new, Collectors.toList()));
             try (var nodes = new JobWorkers(shares.size(), host.background().heavyThreads("restore"))) {
                 IORunnable check = () -> {
                     nodes.check();
@@ -83,8 +82,10 @@ final class ClusterFill implements AutoCloseable {
         return failed.isEmpty();
     }
 
-    private String nodeFor(ClusterImage image, String group) {
-        return Optional.ofNullable(image.virtualServers().get(group))
+    /// Partners do not know what was erased.
+    private String nodeFor(ClusterImage image, Pending account) {
+        return Optional.ofNullable(image.virtualServers().get(account.group()))
+                .filter(_ -> !job.reader().erased().concerns(account.saved(), account.user()))
                 .map(server -> server.permission().owner())
                 .filter(owner -> partners.containsKey(owner) && !failed.contains(owner))
                 .orElse(host.node());

@@ -35,7 +35,8 @@ final class ClusterRestore {
         host = job.host();
         try {
             point = job.point(job.repository().points(at).getFirst());
-            saved = job.reader().read(point.cluster(), Point.Configuration.class);
+            saved = job.erased()
+                    .begin(point, job.reader().read(point.cluster(), Point.Configuration.class), job.report());
         } catch (DamagedException e) {
             throw new IOException(e.getMessage() + "; choose an earlier restore point with --at", e);
         }
@@ -167,6 +168,8 @@ final class ClusterRestore {
     }
 
     private String finish() throws IOException {
+        new ErasureLedger(host, job.repository(), job.report())
+                .adopt(job.reader().erased().ledger);
         configuration.registry(Set.of(TableKind.Restore.AFTER_MAIL));
         host.require(UpdateRegistry.of(
                 "",

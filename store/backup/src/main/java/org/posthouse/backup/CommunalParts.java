@@ -53,7 +53,7 @@ final class CommunalParts {
             if (ref == null || (!own && wanted.isEmpty() && live(group).isEmpty())) {
                 continue;
             }
-            Point.Account saved = job.reader().read(ref, Point.Account.class);
+            Point.Account saved = job.reader().account(ref, owner);
             Map<String, List<Folder>> byHome = new TreeMap<>(own ? Map.of(group, new ArrayList<>()) : Map.of());
             for (var tree : trees(saved).entrySet()) {
                 Optional<String> home = movedTo(

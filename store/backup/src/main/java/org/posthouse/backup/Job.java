@@ -28,6 +28,7 @@ import org.posthouse.cluster.tables.BackupStatus;
 import org.posthouse.cluster.tables.BackupStatus.Field;
 import org.posthouse.cluster.tables.RestoreProgress;
 import org.posthouse.formats.JsonMappers;
+import org.posthouse.mailstore.erased.Tombstones;
 import org.posthouse.mailstore.service.StoreSnapshot;
 
 /// One request while it is carried out, with its temporary files and snapshots. Each method returns a summary.
@@ -278,9 +279,11 @@ final class Job implements Closeable {
         Set<String> nodes = new TreeSet<>(snapshots.heldBy(partners.keySet()).keySet());
         nodes.add(host.node());
         repository.raiseFormat();
+        Tombstones erased = new ErasureLedger(host, repository, report).complete();
         try (BackupRun run = new BackupRun(repository, catalog, Repository.FORMAT, now, lock::check, report)) {
             Point point;
             try {
+                run.avoid(erased);
                 point = run.write(configuration, snapshots, partners, host.audit());
                 lock.confirm();
             } catch (IOException | RuntimeException e) {
@@ -386,6 +389,7 @@ final class Job implements Closeable {
                 : JsonMappers.COMPONENTS.readValue(Field.DRILL_ROTATION.text(image), DrillRotation.class);
         DrillRotation next = new Drill(job.repository(), job.reader(), sample ? budget : Long.MAX_VALUE, report)
                 .run(point, sample ? from : from.rewound(), image, snapshots);
+        job.reader().erased().addNotes(report);
         Repository.Catalog catalog = job.repository().catalog();
         catalog.damaged().addAll(job.reader().damaged());
         ResultDraft older = new ResultDraft();
@@ -472,8 +476,25 @@ final class Job implements Closeable {
 
     Restoring restoring() throws IOException {
         Repository repository = existing();
-        reader = Optional.of(new PackReader(repository));
-        return new Restoring(host, access(), repository, reader.get(), snapshots, now, report);
+        return reading(repository, new ErasureLedger(host, repository, report).read());
+    }
+
+    /// For bodies that messages still have. It needs no other node.
+    Restoring repairing() throws IOException {
+        return reading(existing(), new Tombstones());
+    }
+
+    private Restoring reading(Repository repository, Tombstones ledger) throws IOException {
+        PackReader packs = new PackReader(repository, ledger);
+        reader = Optional.of(packs);
+        return new Restoring(
+                host, access(), repository, packs, new ErasedRecords(packs, ledger), snapshots, now, report);
+    }
+
+    void sendErasures() throws IOException {
+        Repository repository = existing();
+        own(repository);
+        new ErasureLedger(host, repository, report).send();
     }
 
     @Override

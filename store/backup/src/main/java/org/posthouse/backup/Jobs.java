@@ -15,7 +15,9 @@ import org.apache.commons.io.file.PathUtils;
 import org.posthouse.backup.storage.FileFailures;
 import org.posthouse.backup.storage.Target;
 import org.posthouse.clock.TrustedClock;
+import org.posthouse.cluster.Capability;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.quorum.Witness;
 import org.posthouse.cluster.tables.BackupStatus.Field;
 import org.posthouse.jobs.JobRunner;
@@ -29,6 +31,9 @@ final class Jobs {
     /// If no node has begun a job by then, none has the folder: the coordinator tries, so that the failure is
     /// known.
     private static final long UNCLAIMED_MILLIS = Duration.ofMinutes(5).toMillis();
+
+    private static final long ERASURES_TURN_MILLIS = 2000;
+    private static final Duration ERASURES_RETRY = Duration.ofSeconds(30);
 
     private final BackupNode host;
     private final Path work;
@@ -91,6 +96,31 @@ final class Jobs {
                             "The scheduled {} did not complete on this node: {}", next.word(), FileFailures.reason(e));
                 }
                 return Duration.ZERO; // The schedule in the registry decides, for all nodes.
+            });
+        }
+    }
+
+    /// Tells the backup of new erasures. Owners say that there are some, and the nodes that reach it take turns.
+    void tickErasures() throws IOException {
+        ClusterImage image = host.image();
+        if (!image.has(Capability.ERASURE) || Field.TARGET.entry(image).isEmpty()) {
+            return;
+        }
+        long since = Field.ERASURES_WAITING.number(image);
+        long turn = image.nodes().headMap(host.node()).size() * ERASURES_TURN_MILLIS;
+        if (since == 0) {
+            if (ErasureLedger.waits(host)) {
+                host.require(UpdateRegistry.of("", Field.ERASURES_WAITING.set(clock.millis())));
+            }
+        } else if (started && Math.abs(clock.millis() - since) >= turn && reaches(Field.TARGET.text(image))) {
+            runner.offer("erasures", () -> {
+                try (Job job = new Job(host, new BackupRequest(new BackupRequest.Run()), image, new ResultDraft())) {
+                    job.sendErasures();
+                    return Duration.ZERO;
+                } catch (IOException e) {
+                    LOG.warn("Telling the backup of erasures failed, will retry: {}", FileFailures.reason(e));
+                    return ERASURES_RETRY;
+                }
             });
         }
     }

@@ -361,7 +361,7 @@ final class MailRestore {
                     Action.ImportFolder.named(STAGING).uids(0, uidNext).replacing())) {
                 for (StoreSnapshot.Page page : folder.pages()) {
                     try {
-                        for (Point.Item item : reader.read(saved.items(folder, page), Point.Item[].class)) {
+                        for (Point.Item item : reader.items(saved.items(folder, page))) {
                             if (!skipped.contains(item.message().uid())) {
                                 add(writer, item);
                             }

@@ -91,7 +91,7 @@ final class NodeFill {
         Server server = servers.get(account.group);
         Map<String, String> states = server.store.memos(FolderFill.prefix(account.user));
         try (PackReader reader = packs.fork()) {
-            Point.Account saved = reader.read(account.saved, Point.Account.class);
+            Point.Account saved = reader.account(account.saved, account.user);
             var folders = new AccountFill(
                     user -> host.mail(account.group, user),
                     server.store,

@@ -1,5 +1,6 @@
 package org.posthouse.backup;
 
+import java.time.Instant;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,6 +27,11 @@ record PackName(String series, int number) {
 
     static PackName of(String name) {
         return parse(name).orElseThrow(() -> new IllegalArgumentException("invalid pack name: " + name));
+    }
+
+    /// When the run began that wrote a pack.
+    static Instant written(String name) {
+        return Point.time(name.split("/", 3)[1]);
     }
 
     static boolean isZstd(String name) {

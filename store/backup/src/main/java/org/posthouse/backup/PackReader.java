@@ -15,6 +15,7 @@ import org.posthouse.formats.JsonMappers;
 import org.posthouse.mailstore.Limits;
 import org.posthouse.mailstore.PiecewiseInput;
 import org.posthouse.mailstore.StoreRuntime;
+import org.posthouse.mailstore.erased.Tombstones;
 import org.posthouse.mailstore.segments.BodyFrame;
 
 /// Reads files from packs, each checked before it is handed out. For one thread.
@@ -25,6 +26,7 @@ final class PackReader implements Closeable {
     final StoreRuntime runtime;
     private final PackCache cache;
     private final boolean tentative;
+    private final ErasedFilter erased;
     private byte[] scratch; // null until it is needed
 
     /// The pack read last stays open for its next file; null while none is.
@@ -35,10 +37,20 @@ final class PackReader implements Closeable {
     }
 
     PackReader(Repository repository, long cacheBytesBase) {
-        this(new PackCache(repository, cacheBytesBase), repository.runtime(), false);
+        this(
+                new PackCache(repository, cacheBytesBase),
+                repository.runtime(),
+                false,
+                new ErasedFilter(new Tombstones()));
     }
 
-    private PackReader(PackCache cache, StoreRuntime runtime, boolean tentative) {
+    /// One whose [#account]s lack what was erased.
+    PackReader(Repository repository, Tombstones ledger) {
+        this(new PackCache(repository, CACHE_BYTES), repository.runtime(), false, new ErasedFilter(ledger));
+    }
+
+    private PackReader(PackCache cache, StoreRuntime runtime, boolean tentative, ErasedFilter erased) {
+        this.erased = erased;
         this.tentative = tentative;
         this.runtime = runtime;
         this.cache = cache;
@@ -46,12 +58,13 @@ final class PackReader implements Closeable {
 
     /// One with the same cache, for another thread.
     PackReader fork() {
-        return new PackReader(cache, runtime, tentative);
+        return new PackReader(cache, runtime, tentative, erased);
     }
 
     /// One that throws [UnreadableHereException] in place of [DamagedException], so that no caller leaves mail out.
     static PackReader tentative(Repository repository) {
-        return new PackReader(new PackCache(repository, CACHE_BYTES), repository.runtime(), true);
+        return new PackReader(
+                new PackCache(repository, CACHE_BYTES), repository.runtime(), true, new ErasedFilter(new Tombstones()));
     }
 
     /// Another node may be able to read the pack.
@@ -120,8 +133,29 @@ final class PackReader implements Closeable {
         }
     }
 
-    /// None if the listing is damaged.
+    ErasedFilter erased() {
+        return erased;
+    }
+
+    /// Reads an account for a restore.
+    ///
+    /// @param user its name in the store
+    Point.Account account(Point.Ref ref, String user) throws IOException {
+        return erased.account(this, ref, user);
+    }
+
+    /// Reads a listing of an [#account].
+    Point.Item[] items(Point.Ref listing) throws IOException {
+        return erased.items(listing, read(listing, Point.Item[].class));
+    }
+
+    /// The same; none if the listing is damaged.
     Point.Item[] readableItems(Point.Ref listing) throws IOException {
+        return erased.items(listing, allItems(listing));
+    }
+
+    /// The same with what was erased.
+    Point.Item[] allItems(Point.Ref listing) throws IOException {
         return tryRead(listing, Point.Item[].class).orElse(new Point.Item[0]);
     }
 

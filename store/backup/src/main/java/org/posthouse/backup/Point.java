@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -41,6 +42,8 @@ public record Point(BackupResult.Summary summary, Ref cluster, Map<String, Serve
             long size,
             int crc32c,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Long> frames) {
+        static final Comparator<Ref> ORDER = Comparator.comparing(Ref::pack).thenComparingLong(Ref::offset);
+
         Ref {
             frames = frames == null ? List.of() : frames;
         }
@@ -97,6 +100,11 @@ public record Point(BackupResult.Summary summary, Ref cluster, Map<String, Serve
         /// Whether messages of its page are missing: in a restore point, those that were damaged in the store.
         boolean incomplete() {
             return equals(stale());
+        }
+
+        /// The same without messages of so many bytes, for a restore.
+        Listing less(long fewer) {
+            return new Listing(stale().page, items, Map.of(items.pack(), bytes() - fewer));
         }
 
         /// Matches no page, so a later run reuses only its bodies.

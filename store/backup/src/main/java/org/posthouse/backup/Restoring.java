@@ -27,6 +27,7 @@ record Restoring(
         BackupAccess access,
         Repository repository,
         PackReader reader,
+        ErasedRecords erased,
         HeldSnapshots live,
         Instant now,
         ResultDraft report) {
@@ -54,6 +55,7 @@ record Restoring(
 
     ServerRestore serverRestore(Point.Server saved, String group, Point point) throws IOException {
         return new ServerRestore(saved, reader, user -> host.mail(group, user), live.of(group), age(point), report)
+                .without(erased)
                 .inUse(BackupStatus.Field.RESTORING_CLUSTER.text(host.image()).isEmpty());
     }
 
@@ -123,7 +125,10 @@ record Restoring(
         return all;
     }
 
-    String summary(String below) {
+    /// Ends a restore.
+    String summary(String below) throws IOException {
+        reader.erased().addNotes(report);
+        reader.erased().preserveForHolds(this);
         return "Restored " + report.progress() + " from " + report.point
                 + (below.isEmpty() ? "." : " below the folder '" + below.substring(0, below.length() - 1) + "'.");
     }

@@ -66,7 +66,7 @@ record SavedBodies(BackupNode host) implements BodyBackup, LinkService {
     private void search(List<Wanted> bodies, IOBiConsumer<Wanted, InputStream> taker) throws IOException {
         try (Job job =
                 new Job(host, new BackupRequest(new BackupRequest.ListPoints()), host.image(), new ResultDraft())) {
-            Restoring backup = job.restoring();
+            Restoring backup = job.repairing();
             PackReader reader = backup.reader();
             new BodySearch(reader, bodies, (wanted, eml) -> taker.accept(wanted, reader.open(eml)))
                     .run(backup.repository());

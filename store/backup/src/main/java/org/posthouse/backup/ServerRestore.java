@@ -59,6 +59,7 @@ final class ServerRestore {
     private Map<String, List<Point.Memos>> pagesByTable; // null until it is needed
     private final UserMail store;
     private boolean inUse;
+    private ErasedRecords erased;
     private final Function<String, UserMail> users;
 
     ServerRestore(
@@ -76,6 +77,13 @@ final class ServerRestore {
         this.report = report;
         this.mail = new MailRestore(reader, users, live, age, report);
         this.store = users.apply(Mailbox.SHARED);
+        this.erased = new ErasedRecords(reader, reader.erased().ledger);
+    }
+
+    /// @param begun for this restore point
+    ServerRestore without(ErasedRecords begun) {
+        erased = begun;
+        return this;
     }
 
     /// @param used whether the store's records are its users' own, and not those of an interrupted restore
@@ -189,7 +197,18 @@ final class ServerRestore {
     /// @return empty if there is none, or it cannot be read
     Optional<Point.Account> readAccount(String user) throws IOException {
         Point.Ref account = saved.accounts().get(user);
-        return account == null ? Optional.empty() : read(account, Point.Account.class, "the mail of " + user);
+        if (account == null || reader.erased().ledger.hasUser(user)) {
+            return Optional.empty();
+        }
+        try {
+            Point.Account found = reader.account(account, user);
+            reader.erased().count(found);
+            return Optional.of(found);
+        } catch (DamagedException e) {
+            report.problem(
+                    (user.equals(QUARANTINE) ? "the " : "the mail of ") + user + " is not restored: " + e.getMessage());
+            return Optional.empty();
+        }
     }
 
     void slice(AccountSlice slice) throws IOException {
@@ -199,8 +218,7 @@ final class ServerRestore {
     /// Records name messages by UID, so a record must never meet another message than its own.
     void quarantine() throws IOException {
         if (saved.accounts().containsKey(QUARANTINE)) {
-            Optional<Point.Account> account =
-                    read(saved.accounts().get(QUARANTINE), Point.Account.class, "the quarantine");
+            Optional<Point.Account> account = readAccount(QUARANTINE);
             if (account.isEmpty()) {
                 return;
             }
@@ -250,12 +268,21 @@ final class ServerRestore {
             some.forEach(each -> waiting.add(each.deliveryId()));
         }
         int count = 0;
+        int leftOut = 0;
         for (Point.Ref ref : saved.queue()) {
             for (Point.Waiting each :
                     read(ref, Point.Waiting[].class, "a part of the queue").orElse(new Point.Waiting[0])) {
-                count +=
-                        !waiting.contains(each.envelope().deliveryId()) && requeue(each.envelope(), each.eml()) ? 1 : 0;
+                List<Action.Onward> onward = erased.onward(ref, each);
+                if (onward.isEmpty() && !each.envelope().onward().isEmpty()) {
+                    leftOut++;
+                } else if (!waiting.contains(each.envelope().deliveryId())
+                        && requeue(each.envelope(), onward, each.eml())) {
+                    count++;
+                }
             }
+        }
+        if (leftOut > 0) {
+            report.notes.add("Queued messages left out because they were erased: " + leftOut + ".");
         }
         return count;
     }
@@ -373,11 +400,11 @@ final class ServerRestore {
 
     private SortedMap<String, String> texts(Point.Memos page) throws IOException {
         return read(page.texts(), Point.Texts.class, "the table " + page.page().table())
-                .map(Point.Texts::memos)
+                .map(texts -> erased.memos(page, texts.memos()))
                 .orElseGet(TreeMap::new);
     }
 
-    private boolean requeue(Queued envelope, Point.Ref eml) throws IOException {
+    private boolean requeue(Queued envelope, List<Action.Onward> onward, Point.Ref eml) throws IOException {
         long id = reader.runtime.random().nextLong();
         try (InputStream in = reader.open(eml)) {
             for (long offset = 0; offset == 0 || offset < eml.size(); offset += PIECE_BYTES) {
@@ -391,12 +418,7 @@ final class ServerRestore {
         }
         NewBody body = new NewBody.Staged(id, eml.size(), eml.crc32c());
         store.execute(new Action.Restore(new RestoreStep.Requeue(
-                envelope.deliveryId(),
-                body,
-                envelope.stamp(),
-                envelope.sender(),
-                envelope.onward(),
-                envelope.attributes())));
+                envelope.deliveryId(), body, envelope.stamp(), envelope.sender(), onward, envelope.attributes())));
         return true;
     }
 

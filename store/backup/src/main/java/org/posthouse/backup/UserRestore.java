@@ -114,13 +114,16 @@ final class UserRestore {
                             point, part.from(), part.to().equals(whose.group) ? "" : part.to(), part.account()))
                     .toList();
         }
+        if (job.reader().erased().ledger.hasUser(whose.storedAs)) {
+            throw new IOException(user + " was erased, and nothing of that user can be restored");
+        }
         Optional<String> holder = point.holder(whose.storedAs, whose.group);
         if (holder.isEmpty()) {
             String group = point.tableHolders().get(MemoTables.userTable(whose.storedAs));
             return group == null ? List.of() : List.of(new Version(point, group, "", Point.Account.NONE));
         }
         Point.Ref ref = point.servers().get(holder.get()).accounts().get(whose.storedAs);
-        return List.of(new Version(point, holder.get(), "", job.reader().read(ref, Point.Account.class)));
+        return List.of(new Version(point, holder.get(), "", job.reader().account(ref, whose.storedAs)));
     }
 
     private Home destination(String into, String movedTo) throws IOException {

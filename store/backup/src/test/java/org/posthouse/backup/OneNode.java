@@ -309,6 +309,7 @@ public final class OneNode extends DirectNode implements AutoCloseable {
     void tick() throws IOException {
         jobs.tick(BackupSchedule.BACKUP);
         jobs.tick(BackupSchedule.DRILL);
+        jobs.tickErasures();
     }
 
     BackupStatus status() {

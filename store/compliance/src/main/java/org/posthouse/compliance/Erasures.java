@@ -90,8 +90,8 @@ public final class Erasures {
             if (objection.isPresent()) {
                 throw refused(objection.get());
             }
-            if (!order.target.account().isEmpty()) { // Also one whose mail was due anyway.
-                writes.add(ErasedUsers.bar(order.target.account(), heading.seconds() * 1000));
+            if (order.target.account().isEmpty() && !heading.person().isEmpty()) {
+                writes.add(ErasedUsers.barFormerHolders(image, heading.person(), heading.seconds() * 1000));
             }
         }
         TABLE.all(image)
@@ -142,10 +142,16 @@ public final class Erasures {
                 return;
             }
             List<Write> writes = new ArrayList<>();
+            // Only once the mail is gone, since a legal hold may stop the erasure until then.
+            before.target()
+                    .map(Erasure.Target::account)
+                    .filter(name ->
+                            !name.isEmpty() && UserSet.stored(image, name).isEmpty() && !ErasedUsers.has(image, name))
+                    .ifPresent(name -> writes.add(ErasedUsers.bar(name, seconds() * 1000)));
             // A restore brings back no request for a wipe.
             if (after.phase() == Phase.WIPING && (before.phase() != Phase.WIPING || Wipes.ticket(image) == 0)) {
                 writes.add(Wipes.request(node.clock().latest()));
-            } else if (after.equals(before)) {
+            } else if (after.equals(before) && writes.isEmpty()) {
                 return;
             }
             writes.add(TABLE.put(id, after).ifUnchanged(image.registry()));

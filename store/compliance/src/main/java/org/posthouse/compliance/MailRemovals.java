@@ -169,6 +169,7 @@ final class MailRemovals implements BackgroundJob {
     }
 
     private long removePending(MailRemoval job) {
+        ErasedCopies.record(server, job);
         List<Action<Action.Expunged>> actions = new ArrayList<>();
         job.pending()
                 .forEach((folder, uids) -> actions.add(new Action.Remove(

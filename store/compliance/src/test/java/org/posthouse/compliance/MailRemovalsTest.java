@@ -6,21 +6,27 @@ import static org.posthouse.compliance.TestHost.ANN;
 import static org.posthouse.compliance.TestHost.BOB;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.posthouse.cluster.MailMove;
+import org.posthouse.cluster.tables.ErasedUsers;
 import org.posthouse.feature.DirectMoves;
+import org.posthouse.mail.Hashing;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.MoveScope;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.actions.Action;
+import org.posthouse.mailstore.erased.Tombstone;
 
 final class MailRemovalsTest extends WithHost {
     private MailRemovals start(String id) {
@@ -150,6 +156,47 @@ final class MailRemovalsTest extends WithHost {
                 .hasSize(1);
     }
 
+    private List<String> barred() {
+        return Tombstone.ALL
+                .in(host.store())
+                .all()
+                .map(Tombstone::account)
+                .distinct()
+                .toList();
+    }
+
+    @Test
+    void aPermanentRemovalTellsRestoresOfPresentAndDeletedMail() {
+        host.add(ANN, "INBOX", 1, mail("prize"));
+        host.add(ANN, "INBOX", 1, mail("lunch"));
+        host.run(new Action.Remove(host.add(ANN, "INBOX", 1, mail("another prize")), UidSet.of(3), true));
+        host.add(BOB, "INBOX", 1, mail("prize"));
+        start("a1");
+        runLosingEveryOtherCheckpoint();
+        assertThat(barred()).containsExactly(ErasedUsers.key(ANN.storedAs()));
+        String prints =
+                Tombstone.ALL.in(host.store()).all().map(Tombstone::prints).collect(Collectors.joining());
+        assertThat(prints)
+                .contains(digest(mail("prize")), digest(mail("another prize")))
+                .doesNotContain(digest(mail("lunch")));
+    }
+
+    private static String digest(String text) {
+        return HexFormat.of().formatHex(Hashing.sha256().digest(text.getBytes(StandardCharsets.UTF_8)), 0, 16);
+    }
+
+    @Test
+    void aMessageIsBarredOnlyWithItsAccountsLastCopy() throws IOException {
+        String first = host.add(ANN, "INBOX", 1, mail("prize")) + "-1";
+        String second = host.add(ANN, "Archive", 1, mail("prize")) + "-1";
+        remove(host, first);
+        assertThat(barred()).isEmpty();
+        new ComplianceRequest.StartRemoval(
+                        "a2", "me", UserSet.of(ANN.storedAs()), MailQuery.ofIds(Set.of(second)), true)
+                .run(host.jobs());
+        assertThat(barred()).hasSize(1);
+    }
+
     @Test
     void aRemovalHoldsBackTheMovesOfItsUsersUntilItEnds() {
         var feature = new ComplianceFeature(host, _ -> Optional.empty(), List::of);
@@ -178,7 +225,9 @@ final class MailRemovalsTest extends WithHost {
     private void runLosingEveryOtherCheckpoint() {
         int[] checkpoints = {0};
         host.beforeAction = action -> {
-            if (action instanceof Action.Remember && checkpoints[0]++ % 2 == 0) {
+            if (action instanceof Action.Remember memos
+                    && !memos.table().equals(Tombstone.TABLE)
+                    && checkpoints[0]++ % 2 == 0) {
                 throw new StoreException(StoreException.Kind.NOT_OPEN, "lost");
             }
         };

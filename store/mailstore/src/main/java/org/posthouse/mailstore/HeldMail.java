@@ -1,5 +1,7 @@
 package org.posthouse.mailstore;
 
+import java.util.Optional;
+
 /// Legal holds in a store. Whatever leaves a held user's mailboxes is copied, in the same entry, to an account that has
 /// no address and so no login, quota or expiry. The copy shares the body. Users go by their stored names.
 public final class HeldMail {
@@ -22,6 +24,13 @@ public final class HeldMail {
     /// The account with a user's preserved mail.
     public static String account(String user) {
         return PREFIX + user.replace('@', '=');
+    }
+
+    /// The user whose preserved mail an account has.
+    public static Optional<String> userOf(String account) {
+        return Optional.of(account)
+                .filter(HeldMail::isAccount)
+                .map(name -> name.substring(PREFIX.length()).replaceFirst("=([^=]*)$", "@$1"));
     }
 
     /// Whether a table of memos is that of such an account.

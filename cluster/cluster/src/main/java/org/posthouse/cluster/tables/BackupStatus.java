@@ -18,6 +18,7 @@ import org.posthouse.cluster.change.UpdateRegistry;
 /// @param keyConfirmed whether the operator has shown a copy of the key
 /// @param backupFailure why the latest backup failed; `""` if it did not
 /// @param lockFailure why the latest backup could not extend its S3 object locks; `""` if it could
+/// @param erasuresWaiting since when erasures have not reached the target
 /// @param restoring see [#restoreUnfinished]
 /// @param restoreProgress of that restore, once users are served; else null
 public record BackupStatus(
@@ -31,7 +32,8 @@ public record BackupStatus(
         String drillFailure,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String lockFailure,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean restoring,
-        @JsonInclude(JsonInclude.Include.NON_NULL) RestoreProgress restoreProgress) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) RestoreProgress restoreProgress,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) long erasuresWaiting) {
     /// In the registry.
     public static final String TABLE = "backup";
 
@@ -43,6 +45,8 @@ public record BackupStatus(
 
     /// How long a backup or drill may take before it is overdue.
     private static final long GRACE_MILLIS = 86_400_000L;
+
+    private static final long ERASURES_GRACE_MILLIS = 60_000;
 
     public BackupStatus {
         lockFailure = lockFailure == null ? "" : lockFailure;
@@ -79,6 +83,8 @@ public record BackupStatus(
         /// A [RestoreProgress].
         RESTORE_PROGRESS,
         RESTORED_FROM,
+        /// Since when the target lacks entries of the ledger of erasures.
+        ERASURES_WAITING,
         /// Set from the restore of another cluster's backup until `backup setup --take-over`.
         COPY;
 
@@ -124,7 +130,8 @@ public record BackupStatus(
                 Field.DRILL_FAILURE.text(image),
                 Field.LOCK_FAILURE.text(image),
                 restoreUnfinished(image),
-                RestoreProgress.of(image).filter(_ -> !restorePending(image)).orElse(null));
+                RestoreProgress.of(image).filter(_ -> !restorePending(image)).orElse(null),
+                Field.ERASURES_WAITING.number(image));
     }
 
     /// Whether a new cluster lacks some of what it is restored from. It may serve its users already.
@@ -179,9 +186,13 @@ public record BackupStatus(
                     "if it was interrupted, repeat 'posthouse setup --restore' or 'posthouse restore cluster'",
                     0));
         }
-        if (target.isEmpty()) {
-            return found;
+        if (!target.isEmpty()) {
+            addTargetProblems(found, now);
         }
+        return found;
+    }
+
+    private void addTargetProblems(List<Problem> found, long now) {
         if (!keyConfirmed) {
             found.add(new Problem(
                     "backup-key",
@@ -207,6 +218,14 @@ public record BackupStatus(
                     "check the bucket's permissions, then run 'posthouse backup run'",
                     0));
         }
+        if (erasuresWaiting != 0 && now > erasuresWaiting + ERASURES_GRACE_MILLIS) {
+            found.add(new Problem(
+                    "backup-erasures",
+                    "The backup has not been told of the latest erasures",
+                    "if the cluster is lost now, its restore brings the erased mail back",
+                    "check " + target + "; the nodes keep trying",
+                    erasuresWaiting));
+        }
         long drillDue = Math.max(since, lastDrill) + DRILL_EVERY_MILLIS;
         if (!drillFailure.isEmpty() || overdue(drillDue, now)) {
             found.add(new Problem(
@@ -218,7 +237,6 @@ public record BackupStatus(
                     "run 'posthouse backup run', then 'posthouse backup drill'",
                     drillFailure.isEmpty() ? drillDue : 0));
         }
-        return found;
     }
 
     private boolean overdue(long due, long now) {

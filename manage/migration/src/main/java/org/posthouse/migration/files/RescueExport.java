@@ -28,8 +28,11 @@ import org.posthouse.delivery.rules.SieveScripts;
 import org.posthouse.formats.JsonMappers;
 import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.HeldMail;
+import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.actions.Action;
 import org.posthouse.mailstore.actions.Queued;
+import org.posthouse.mailstore.erased.ErasedMail;
+import org.posthouse.mailstore.erased.Tombstones;
 import org.posthouse.mailstore.remote.UserMail;
 import org.posthouse.mailstore.rescue.RescuedStore;
 import org.posthouse.mailstore.rescue.RescuedStore.Body;
@@ -45,6 +48,8 @@ public final class RescueExport {
     private final Path to;
     private final Path lostAndFound;
     private final RescueFindings findings;
+    private final Tombstones erasures;
+    private long erased;
     private long messages;
     private long items;
     private long found;
@@ -60,7 +65,9 @@ public final class RescueExport {
     private record Envelope(String sender, List<String> recipients, boolean held) {}
 
     /// @param to gets `queue`, and for each account a folder with `Maildir` and `sieve`
-    public RescueExport(RescuedStore store, Path to, Path lostAndFound, RescueFindings findings) {
+    /// @param erasures what is left out; the store's own are added to it
+    public RescueExport(RescuedStore store, Path to, Path lostAndFound, RescueFindings findings, Tombstones erasures) {
+        this.erasures = erasures;
         this.store = store;
         this.to = to;
         this.lostAndFound = lostAndFound;
@@ -78,8 +85,13 @@ public final class RescueExport {
     }
 
     public Counts run() throws IOException {
+        attempt("the list of erased mail", "entries", () -> erasures.addMail(store.records(Mailbox.SHARED)));
         for (String account : store.accounts()) {
-            account(account);
+            if (erasures.hasUser(account)) {
+                passOver(account);
+            } else {
+                account(account);
+            }
         }
         store.queued(this::queued);
         store.orphans(body -> {
@@ -96,7 +108,23 @@ public final class RescueExport {
         return new Counts(messages, items, found);
     }
 
+    /// Returns how many messages were left out, because they were erased or quarantined.
+    public long erased() {
+        return erased;
+    }
+
+    /// A body that nobody asks for would go to lost+found.
+    private void passOver(String account) {
+        store.folders(
+                account,
+                folder -> store.messages(folder, message -> {
+                    Body _ = store.body(message.bodyId(), message.size());
+                    erased++;
+                }));
+    }
+
     private void account(String account) throws IOException {
+        ErasedMail gone = erasures.mailOf(account, 0);
         Path home = account.equals(RescuedStore.NOBODY) ? lostAndFound : folderOf(to, account);
         try (ExportTarget target = new ExportTarget(home.resolve("Maildir"), false)) {
             target.directory("cur");
@@ -108,7 +136,7 @@ public final class RescueExport {
             StringBuilder subscriptions = new StringBuilder(MaildirIndex.SUBSCRIPTIONS_HEAD);
             for (var each : byName.entrySet()) {
                 String name = FileNames.shortened(FileNames.inMaildir(each.getKey()));
-                maildir(account, each.getValue(), MaildirIndex.directory(name), target);
+                maildir(account, each.getValue(), MaildirIndex.directory(name), target, gone);
                 if (each.getValue().getFirst().subscribed()) {
                     subscriptions.append(name.replace('.', '\t')).append('\n');
                 }
@@ -133,7 +161,7 @@ public final class RescueExport {
         }
     }
 
-    private void maildir(String account, List<Folder> folders, String directory, ExportTarget target)
+    private void maildir(String account, List<Folder> folders, String directory, ExportTarget target, ErasedMail gone)
             throws IOException {
         for (String part : List.of("cur", "new", "tmp")) {
             target.directory(directory + part);
@@ -149,6 +177,10 @@ public final class RescueExport {
                 unlisted.decrement();
                 Instant date = Instant.ofEpochSecond(message.seconds());
                 Body body = store.body(message.bodyId(), message.size());
+                if (!gone.isEmpty() && store.isIn(gone, message, body)) {
+                    erased++;
+                    return;
+                }
                 if (!body.whole()) {
                     damaged(
                             body,

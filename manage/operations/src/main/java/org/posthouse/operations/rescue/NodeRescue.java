@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.posthouse.agent.ImageRescue;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.mailstore.erased.Tombstones;
 import org.posthouse.mailstore.rescue.RescuedStore;
 import org.posthouse.migration.files.RescueExport;
 import org.posthouse.replication.DamagedFiles;
@@ -35,6 +36,7 @@ public final class NodeRescue {
     private final Path to;
     private final RescueReport report;
     private final Consumer<String> progress;
+    private final Tombstones erasures = new Tombstones();
     private RescueExport.Counts counts = new RescueExport.Counts(0, 0, 0);
 
     private NodeRescue(Path node, Path to, RescueReport report, Consumer<String> progress) {
@@ -74,6 +76,7 @@ public final class NodeRescue {
     private RescueReport.Summary run() throws IOException {
         ImageRescue.Rescued image =
                 ImageRescue.read(logs(ClusterImage.CLUSTER_GROUP).getFirst(), report);
+        erasures.addUsers(image.image());
         RescuedUsers users = new RescuedUsers(image, node, to, report);
         List<String> groups = Stream.of("raft", "store")
                 .flatMap(part -> DamagedFiles.list(node.resolve(part), GROUP, report).stream())
@@ -129,20 +132,25 @@ public final class NodeRescue {
     }
 
     /// @return the accounts that were written
-    private Set<String> export(String name, GroupRemains log, Optional<Path> replica) throws IOException {
+    private List<String> export(String name, GroupRemains log, Optional<Path> replica) throws IOException {
         progress.accept("Reading " + name + " ...");
         try (RescuedStore store = new RescuedStore(to.resolve("scratch"))) {
             store.load(replica, log, report);
-            counts = counts.plus(new RescueExport(
-                            store, other(name), to.resolve("lost+found").resolve(name), report)
-                    .run());
+            var export = new RescueExport(
+                    store, other(name), to.resolve("lost+found").resolve(name), report, erasures);
+            counts = counts.plus(export.run());
+            if (export.erased() > 0) {
+                report.note(other(name), "lacks " + export.erased() + " messages that were erased or quarantined");
+            }
             nameRights(store);
-            return store.accounts();
+            return store.accounts().stream()
+                    .filter(account -> !erasures.hasUser(account))
+                    .toList();
         } catch (UncheckedIOException e) {
             throw e.getCause();
         } catch (RuntimeException e) {
             report.lost(name, "cannot be read: " + e);
-            return Set.of();
+            return List.of();
         }
     }
 

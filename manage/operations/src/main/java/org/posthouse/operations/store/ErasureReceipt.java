@@ -13,10 +13,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.admin.syslog.SyslogReceiver;
-import org.posthouse.backup.BackupRetention;
+import org.posthouse.backup.ErasedPacks;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.MailSettings;
-import org.posthouse.cluster.tables.BackupStatus;
 import org.posthouse.compliance.Erasure;
 import org.posthouse.compliance.Erasure.Phase;
 import org.posthouse.compliance.Erasure.Remains;
@@ -128,13 +127,9 @@ public record ErasureReceipt(
                         : new Remains("mail and events that others have", 0, "they are theirs; see 'erase mail'"));
         ZonedDateTime end = Instant.ofEpochSecond(Math.max(heading.seconds(), erasure.finishedSeconds()))
                 .atZone(ZoneOffset.UTC);
-        String keep = BackupStatus.Field.KEEP.text(image);
-        if (!BackupStatus.of(image).target().isEmpty()) {
-            all.add(new Remains(
-                    "backups",
-                    keep.isEmpty() ? 0 : expiry(BackupRetention.parse(keep), end),
-                    "restore points expire by --keep while backups go on; a bucket's locks may last longer"));
-        }
+        ErasedPacks.remainders(image, end.toInstant())
+                .forEach(left -> all.add(new Remains(
+                        left.what(), left.until().map(Instant::getEpochSecond).orElse(0L), left.why())));
         all.add(new Remains(
                 "the audit log",
                 end.plusDays(image.settings().get(MailSettings.AUDIT_DAYS)).toEpochSecond(),
@@ -158,18 +153,6 @@ public record ErasureReceipt(
             all.add(new Remains(key.getFirst() + " on " + where, times.contains(0L) ? 0 : times.last(), key.getLast()));
         });
         return all;
-    }
-
-    /// The last restore point of a period stays until so many later periods have one.
-    private static long expiry(BackupRetention keep, ZonedDateTime end) {
-        return Stream.of(
-                        end.plusDays(keep.days() + 1L),
-                        end.plusWeeks(keep.weeks()),
-                        end.plusMonths(keep.months()),
-                        end.plusYears(keep.years()))
-                .mapToLong(ZonedDateTime::toEpochSecond)
-                .max()
-                .orElseThrow();
     }
 
     String subject() {

@@ -38,6 +38,7 @@ import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.Domain;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.Tenant;
+import org.posthouse.cluster.tables.ErasedUsers;
 import org.posthouse.delivery.rules.SieveScripts;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.Rights;
@@ -48,6 +49,9 @@ import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.actions.Action;
 import org.posthouse.mailstore.actions.NewBody;
 import org.posthouse.mailstore.encoding.Hashes;
+import org.posthouse.mailstore.erased.Tombstone;
+import org.posthouse.mailstore.erased.Tombstones;
+import org.posthouse.mailstore.index.MessageRow;
 import org.posthouse.mailstore.index.StoreMemory;
 import org.posthouse.mailstore.replica.Gate;
 import org.posthouse.mailstore.replica.StorageGroup;
@@ -79,12 +83,19 @@ final class KilledNode implements ReplicatedLog {
     final Map<String, byte[]> messages = new TreeMap<>();
 
     private final Path node;
+    private final boolean erases;
     private final Random random = new Random(1);
     private final List<byte[]> entries = new ArrayList<>(List.of(new byte[0])); // Entry 0 is Raft's own.
     private final StorageGroup group;
     private final StoreService store;
 
     KilledNode(Path node, Path scratch) throws IOException {
+        this(node, scratch, false);
+    }
+
+    /// @param erases whether its ledger names `old0` and the user of `oldRemoved`
+    KilledNode(Path node, Path scratch, boolean erases) throws IOException {
+        this.erases = erases;
         this.node = node;
         try (StoreMemory memory = new StoreMemory()) {
             group = new StorageGroup(scratch, memory, StoreSettings.defaults(), new Gate("n1.1"));
@@ -149,6 +160,12 @@ final class KilledNode implements ReplicatedLog {
         act(new Action.SetAcl(secret, CARL, Action.Change.ADD, Rights.ALL));
         deliver(CARL, "INBOX", "lateLarge", 300_000);
         deliver(CARL, "INBOX", "lateLast", 9000);
+        if (erases) { // The node is killed before the mail has gone.
+            MessageRow row = store.messages(inbox, UidSet.of(1)).getFirst();
+            String print = Tombstone.print(store, row.bodyId(), DATE.seconds()).orElseThrow();
+            Tombstone.record(store, Tombstone.Kind.MAIL, row.savedSeconds() * 1000, Map.of(ANN, List.of(print)));
+            Tombstone.ALL.in(store).put("user", Tombstones.user(ErasedUsers.key("ann@example.org#1"), "1"));
+        }
     }
 
     /// Writes the changed rows as one table. The store's own index compacts its tables at unpredictable times.

@@ -72,6 +72,14 @@ class NodeRescueTest {
         intact = places(shared.resolve("out"));
     }
 
+    @Test
+    void whatTheNodeKnowsToBeErasedIsLeftOut() throws IOException {
+        KilledNode _ = new KilledNode(folder.resolve("erasing"), folder.resolve("scratch2"), true);
+        assertThat(NodeRescue.run(folder.resolve("erasing"), out, _ -> {}).text())
+                .contains("lacks 2 messages that were erased or quarantined", "Messages: 159.");
+        assertThat(places(out)).containsKey("old2").doesNotContainKeys("old0", "oldRemoved");
+    }
+
     @BeforeEach
     void copy() throws IOException {
         node = folder.resolve("node");

@@ -254,6 +254,11 @@ public final class UserMail {
 
     /// Memos one by one, for many.
     public void memos(String prefix, BiConsumer<String, String> each) throws IOException {
+        memos(table, prefix, each);
+    }
+
+    /// The same for any table of the user's virtual server.
+    public void memos(String table, String prefix, BiConsumer<String, String> each) throws IOException {
         String from = prefix;
         while (true) {
             ByteReader in =

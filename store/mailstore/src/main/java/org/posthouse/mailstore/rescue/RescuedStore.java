@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.posthouse.mail.Flags;
+import org.posthouse.mailstore.KeptBody;
 import org.posthouse.mailstore.MemoTables;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.StoreLog;
@@ -20,6 +22,7 @@ import org.posthouse.mailstore.actions.Queued;
 import org.posthouse.mailstore.apply.TransportQueue;
 import org.posthouse.mailstore.encoding.ByteReader;
 import org.posthouse.mailstore.encoding.ByteWriter;
+import org.posthouse.mailstore.erased.ErasedMail;
 import org.posthouse.mailstore.index.FlagPage;
 import org.posthouse.mailstore.index.FlagWords;
 import org.posthouse.mailstore.index.Keys;
@@ -66,7 +69,7 @@ public final class RescuedStore implements AutoCloseable {
 
     /// @param flags empty if they are lost
     /// @param seconds the internal date
-    public record Message(long uid, Optional<Flags> flags, long seconds, long size, long bodyId) {}
+    public record Message(long uid, Optional<Flags> flags, long seconds, long saved, long size, long bodyId) {}
 
     /// @param file may be moved away; the next body overwrites it
     /// @param whole whether it is complete and verified; otherwise the file has its readable pieces, if any
@@ -211,7 +214,7 @@ public final class RescuedStore implements AutoCloseable {
             int at = page.indexOf(uid);
             Optional<Flags> flags =
                     at < 0 ? Optional.empty() : Optional.of(FlagWords.flags(page.flagWord(at), folder.keywords));
-            taker.take(new Message(uid, flags, row.dateSeconds(), row.size(), row.bodyId()));
+            taker.take(new Message(uid, flags, row.dateSeconds(), row.savedSeconds(), row.size(), row.bodyId()));
         });
     }
 
@@ -222,6 +225,16 @@ public final class RescuedStore implements AutoCloseable {
 
     public Body body(long id, long length) throws IOException {
         return bodies.take(id, length, bodyRow(id));
+    }
+
+    /// Whether a message is among some erased ones.
+    public boolean isIn(ErasedMail erased, Message message, Body body) throws IOException {
+        Optional<KeptBody> kept = bodyRow(body.id).map(row -> row.kept(body.id));
+        if (kept.isEmpty() || !body.whole) {
+            return kept.filter(some -> erased.mayHave(message.seconds, some)).isPresent();
+        }
+        return erased.find(message.seconds, message.saved, kept.get(), () -> Files.newInputStream(body.file))
+                .isPresent();
     }
 
     /// Visits the bodies whose messages may be lost. To be called after [#body] has been for all others.

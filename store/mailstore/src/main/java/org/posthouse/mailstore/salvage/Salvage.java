@@ -18,6 +18,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.posthouse.files.AtomicFiles;
+import org.posthouse.mail.UidSet;
+import org.posthouse.mailstore.KeptBody;
 import org.posthouse.mailstore.Limits;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.MoveScope;
@@ -29,6 +31,8 @@ import org.posthouse.mailstore.actions.NewBody;
 import org.posthouse.mailstore.actions.Queued;
 import org.posthouse.mailstore.actions.RestoreStep;
 import org.posthouse.mailstore.apply.Ancestry;
+import org.posthouse.mailstore.erased.ErasedMail;
+import org.posthouse.mailstore.erased.Tombstones;
 import org.posthouse.mailstore.index.MessageRow;
 import org.posthouse.mailstore.move.StoredCopy;
 import org.posthouse.mailstore.remote.FolderWriter;
@@ -52,6 +56,11 @@ public final class Salvage {
         /// @param account a user as the store names them, or a top-level folder
         /// @return empty if the account no longer exists, or its mail cannot be added to
         Optional<Home> of(MoveScope account) throws IOException;
+
+        /// Returns what must not come back.
+        default Tombstones erased() throws IOException {
+            return new Tombstones();
+        }
     }
 
     /// An account's mail at the owner of its virtual server.
@@ -68,6 +77,8 @@ public final class Salvage {
     private final Map<List<String>, List<UserMail.Folder>> presentFolders = new HashMap<>(); // by server and account
     private final Set<MoveScope> moved = new HashSet<>();
     private PresentAccount account; // the moved one that was last delivered to
+    private Tombstones erasures; // set before any mail is delivered
+    private long erased;
     private long delivered;
     private long kept;
 
@@ -112,7 +123,8 @@ public final class Salvage {
 
     private void addRecords(List<MoveScope> scopes) throws IOException {
         for (MoveScope scope : scopes) {
-            for (String owner : scope.isUser() ? scope.owners() : List.<String>of()) {
+            boolean wanted = scope.isUser() && !erasures.hasUser(scope.owner());
+            for (String owner : wanted ? scope.owners() : List.<String>of()) {
                 Optional<Home> home = homes.of(MoveScope.ofUser(owner));
                 if (home.isPresent()) {
                     PresentAccount.addRecords(
@@ -125,13 +137,47 @@ public final class Salvage {
     private void deliverAll(List<LostBranch.Folder> folders) throws IOException {
         Comparator<LostBranch.Folder> byAccount =
                 Comparator.comparing(each -> each.scope().toString());
-        for (LostBranch.Folder lost : folders.stream().sorted(byAccount).toList()) {
+        erasures = homes.erased();
+        for (LostBranch.Folder found : folders.stream().sorted(byAccount).toList()) {
+            LostBranch.Folder lost = withoutErased(found);
             Optional<Home> home = homes.of(lost.scope());
             if (!lost.arrived().isEmpty() && (home.isEmpty() || !deliver(lost, home.get()))) {
                 for (MessageRow message : branch.messages(lost)) {
                     keep(lost.row().user + "/" + lost.row().name, message.bodyId());
                 }
             }
+        }
+        if (erased > 0) {
+            StoreLog.LOG.warn("The salvage has left out {} messages that were erased or quarantined since", erased);
+        }
+    }
+
+    private LostBranch.Folder withoutErased(LostBranch.Folder lost) throws IOException {
+        boolean whole = erasures.hasUser(lost.row().user);
+        ErasedMail mail = erasures.mailOf(lost.row().user, 0);
+        if (!whole && mail.isEmpty()) {
+            return lost;
+        }
+        UidSet.Builder staying = new UidSet.Builder();
+        for (MessageRow message : branch.messages(lost)) {
+            if (whole || isIn(mail, message)) {
+                erased++;
+            } else {
+                staying.add(message.uid());
+            }
+        }
+        return new LostBranch.Folder(lost.row(), staying.build());
+    }
+
+    private boolean isIn(ErasedMail mail, MessageRow message) throws IOException {
+        KeptBody kept = branch.body(message.bodyId()).kept(message.bodyId());
+        try (OpenBody body = branch.replica().body(message.bodyId())) {
+            ErasedMail.Bytes bytes = () -> body.stream(0, body.length());
+            return mail.find(message.internalDateSeconds(), message.savedSeconds(), kept, bytes)
+                    .isPresent();
+        } catch (StoreException e) {
+            e.rethrowUnless(StoreException.Kind.CORRUPT);
+            return mail.mayHave(message.internalDateSeconds(), kept);
         }
     }
 

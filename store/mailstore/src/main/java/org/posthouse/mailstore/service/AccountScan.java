@@ -70,6 +70,12 @@ public record AccountScan(StoreSource source) {
         return source.read(index -> DeletedRow.read(index, account, fromDeletion, afterUid, DELETED_PAGE));
     }
 
+    /// The stored name of a folder's user.
+    public Optional<String> accountOf(long folderId) {
+        byte[] row = source.read(index -> index.get(Keys.ofMailbox(Keys.MAILBOX, folderId)));
+        return Optional.ofNullable(row).map(bytes -> MailboxRow.decode(bytes).user);
+    }
+
     private Optional<Folder> folderOrDead(long id) {
         byte[] row = source.read(index -> index.get(Keys.ofMailbox(Keys.MAILBOX, id)));
         return Optional.ofNullable(row).map(MailboxRow::decode).map(this::folder);

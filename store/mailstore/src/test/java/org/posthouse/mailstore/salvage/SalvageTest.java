@@ -17,16 +17,21 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.cluster.tables.ErasedUsers;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Limits;
 import org.posthouse.mailstore.Mailbox;
+import org.posthouse.mailstore.MoveScope;
 import org.posthouse.mailstore.StoreFixture;
 import org.posthouse.mailstore.StoreRuntime;
 import org.posthouse.mailstore.actions.Action;
 import org.posthouse.mailstore.actions.NewBody;
 import org.posthouse.mailstore.actions.Queued;
 import org.posthouse.mailstore.apply.Ancestry;
+import org.posthouse.mailstore.erased.Tombstone;
+import org.posthouse.mailstore.erased.Tombstones;
+import org.posthouse.mailstore.index.MessageRow;
 import org.posthouse.mailstore.remote.StoreAnswers;
 import org.posthouse.mailstore.remote.UserMail;
 import org.posthouse.mailstore.service.MailStore;
@@ -42,6 +47,7 @@ class SalvageTest {
 
     private StoreFixture lost;
     private StoreFixture present;
+    private final Tombstones ledger = new Tombstones();
     private final AtomicInteger requestsLeft = new AtomicInteger(Integer.MAX_VALUE);
 
     @BeforeEach
@@ -76,7 +82,18 @@ class SalvageTest {
                 .filter(name -> !name.equals(GONE_USER))
                 .map(name ->
                         new Salvage.Home("vs1", new UserMail(owner, name, name, Duration.ZERO, StoreRuntime.system())));
-        return new Salvage(lost.group, fork, homes, Files.createDirectories(dir.resolve("aside"))).run(List.of());
+        Salvage.Homes knowing = new Salvage.Homes() {
+            @Override
+            public Optional<Salvage.Home> of(MoveScope account) throws IOException {
+                return homes.of(account);
+            }
+
+            @Override
+            public Tombstones erased() {
+                return ledger;
+            }
+        };
+        return new Salvage(lost.group, fork, knowing, Files.createDirectories(dir.resolve("aside"))).run(List.of());
     }
 
     private List<String> texts(String folder) {
@@ -100,6 +117,25 @@ class SalvageTest {
             upload.write(text.getBytes(UTF_8));
             return upload.finish();
         }
+    }
+
+    @Test
+    void erasedMailAndUsersAreNeitherDeliveredNorKept() throws IOException {
+        fork();
+        long uid = lost.deliver("phishing");
+        lost.deliver("lunch");
+        lost.run(new Action.Deliver(
+                "gone",
+                List.of(new Action.Target(GONE_USER, "INBOX", Flags.NONE)),
+                upload("hers"),
+                StoreFixture.stamp(1)));
+        MessageRow row = lost.store.messages(lost.inbox().id(), UidSet.of(uid)).getFirst();
+        String print = Tombstone.print(lost.store, row.bodyId(), row.internalDateSeconds())
+                .orElseThrow();
+        ledger.add(new Tombstone(Tombstone.Kind.MAIL, ErasedUsers.key(USER), row.savedSeconds() * 1000, print));
+        ledger.add(Tombstones.user(ErasedUsers.key(GONE_USER), "1"));
+        assertThat(salvage()).isEqualTo(new Salvage.Result(1, 0));
+        assertThat(texts("INBOX")).containsExactly("old", "lunch");
     }
 
     @Test
