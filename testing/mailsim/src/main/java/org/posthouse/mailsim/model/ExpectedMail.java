@@ -54,6 +54,12 @@ public final class ExpectedMail {
         counts.computeIfPresent(place, (_, count) -> new Count(0, 0, count.taken + count.most));
     }
 
+    /// Notes in a backup's mail that a restore may leave a message out. Copies that had gone before are not barred.
+    public void mayBeBarred(String label) {
+        counts.replaceAll(
+                (place, count) -> place.label().equals(label) ? new Count(0, count.most, count.taken) : count);
+    }
+
     /// Notes that the copies have left and come back, under new UIDs.
     public void renumbered(Place place) {
         change(place, 0, 0, count(place).most);

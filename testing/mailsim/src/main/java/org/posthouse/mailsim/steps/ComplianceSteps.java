@@ -119,6 +119,7 @@ final class ComplianceSteps {
         user.mail.places(name).forEach(user::lostAll);
         if (step.says(1, "for good")) {
             user.erased(name);
+            user.backedUp.ifPresent(saved -> saved.mayBeBarred(name));
         }
     }
 

@@ -93,6 +93,7 @@ final class ScanSteps {
             scene.model.accounts().forEach(each -> each.mail.places(name).forEach(each.mail::renumbered));
         } else {
             scene.model.accounts().forEach(each -> each.mail.places(name).forEach(each::lostAll));
+            scene.model.accounts().forEach(each -> each.backedUp.ifPresent(saved -> saved.mayBeBarred(name)));
         }
     }
 }
