@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.posthouse.files.Fscrypt;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.services.machine.Machine;
 import org.posthouse.services.machine.MachineService;
@@ -34,10 +35,7 @@ record DetachedSupervisor(Machine machine) implements ServiceManager {
             return "'posthouse run' runs it.";
         }
         Optional<Machine.NodeFile> node = machine.nodeFile();
-        if (node.isPresent()
-                && SetupNetwork.obstacle(node.get().address(), 0).isEmpty()
-                && SetupNetwork.obstacle(node.get().address(), node.get().linkPort())
-                        .isPresent()) {
+        if (node.isPresent() && portTaken(node.get())) {
             return "Something else runs the node, or has its port; nothing was started.";
         }
         Path dir = machine.dir();
@@ -47,7 +45,13 @@ record DetachedSupervisor(Machine machine) implements ServiceManager {
         var _ = Subprocess.run(Precedence.detached(command));
         await("start", this::running);
         return "It runs in the background, without systemd. Logs: " + dir.resolve(Supervisor.FOLDER)
+                + (Fscrypt.stateOf(machine.nodeFolder()).encrypted() ? ", and log/ in each encrypted folder" : "")
                 + "\nRun this at boot (cron: @reboot): " + Subprocess.launcher() + " run --detach --dir " + dir;
+    }
+
+    static boolean portTaken(Machine.NodeFile node) throws IOException {
+        return SetupNetwork.obstacle(node.address(), 0).isEmpty()
+                && SetupNetwork.obstacle(node.address(), node.linkPort()).isPresent();
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.posthouse.cli.encryption.ServiceFolder;
 import org.posthouse.replication.health.DeniedFile;
 import org.posthouse.services.machine.LocalFiles;
 import org.posthouse.services.machine.Machine;
@@ -54,6 +55,11 @@ final class FolderAccess {
     static Optional<String> ofNode(Path dir) {
         try {
             Path node = new Machine(dir).nodeFolder();
+            Optional<String> locked =
+                    Files.exists(node.resolve("tls")) ? Optional.empty() : new ServiceFolder(node).obstacle();
+            if (locked.isPresent()) {
+                return locked;
+            }
             if (System.getProperty("user.name").equals("root")) {
                 return foreign(new Machine(dir));
             }

@@ -142,6 +142,7 @@ final class FrontEndCommand extends OperatorCommand {
         Precedence.take();
         Rush.watch();
         FolderAccess.requireEntry(dir.path());
+        FolderKeys.await(dir.path(), MachineService.FRONT_END, name);
         switch (dir.open()) {
             case Machine machine -> {
                 FolderAccess.requireForFrontEnd(machine);

@@ -1,5 +1,6 @@
 package org.posthouse.cli;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -49,6 +50,7 @@ public final class Main implements Runnable {
             OperatorsCommand.class,
             SetupCommand.class,
             RunCommand.class,
+            UnlockCommand.class,
             InviteCommand.class,
             ContainerCommand.class,
             UpCommand.class,
@@ -64,12 +66,13 @@ public final class Main implements Runnable {
             UpgradeCommand.class);
 
     /// The order in the help. Other commands follow.
-    private static final String ORDER = "setup run cluster up down status events validate case plan move group resource"
-            + " resource-type user import export alias forward list sieve ldap oidc queue trace quarantine incident"
-            + " recall backup restore undelete retention hold mail"
-            + " folder domain dmarc connector feed scan certificate metrics alert node"
-            + " server front-end site operator console role token access app-password audit api settings"
-            + " config apply upgrade";
+    private static final String ORDER =
+            "setup run unlock cluster up down status events validate case plan move group resource"
+                    + " resource-type user import export alias forward list sieve ldap oidc queue trace quarantine incident"
+                    + " recall backup restore undelete retention hold mail"
+                    + " folder domain dmarc connector feed scan certificate metrics alert node"
+                    + " server front-end site operator console role token access app-password audit api settings"
+                    + " config apply upgrade";
 
     /// These need all others beside them.
     private static final List<Class<?>> ABOUT_ALL =
@@ -191,9 +194,24 @@ public final class Main implements Runnable {
             return command.getCommandSpec().exitCodeOnExecutionException();
         };
         return line.setExecutionExceptionHandler(oneLine)
-                .setExecutionStrategy(AuditedExecution::execute)
+                .setExecutionStrategy(Main::execute)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setUsageHelpAutoWidth(true);
+    }
+
+    private static int execute(ParseResult parsed) {
+        CommandLine given = parsed.asCommandLineList().getLast();
+        boolean help = given.isUsageHelpRequested() || given.isVersionHelpRequested();
+        Optional<Path> dir =
+                help || given.getCommand() instanceof OperationCommand ? Optional.empty() : folderOf(parsed);
+        try {
+            if (dir.isPresent()) {
+                FolderKeys.requireFor(nameOf(parsed), dir.get());
+            }
+        } catch (IOException e) {
+            throw new CommandLine.ExecutionException(given, e.getMessage(), e);
+        }
+        return AuditedExecution.execute(parsed);
     }
 
     @Override

@@ -41,6 +41,7 @@ final class NodeRescueCommand extends FolderCommand {
     private Path node() throws IOException {
         // A failing disk is often mounted read-only, and the usual default passes over such a folder.
         Path folder = Files.exists(dir.path()) ? dir.path() : dir.thisMachine().dir();
+        FolderKeys.require(new Machine(folder));
         Path own = new Machine(folder).nodeFolder();
         if (NodeRescue.holdsData(own)) {
             return own;

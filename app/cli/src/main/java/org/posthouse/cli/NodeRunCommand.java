@@ -30,6 +30,7 @@ final class NodeRunCommand extends FolderCommand {
         Precedence.take();
         Rush.watch();
         FolderAccess.requireEntry(dir.path());
+        FolderKeys.await(dir.path(), MachineService.NODE, name);
         Installation installation = dir.open();
         NodeSetup setup = switch (installation) {
             case Machine machine -> {

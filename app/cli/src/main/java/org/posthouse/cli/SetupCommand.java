@@ -31,6 +31,7 @@ import org.posthouse.operations.flow.EngineSetup;
 import org.posthouse.operations.settings.AllSettings;
 import org.posthouse.scan.PackagedEngine;
 import org.posthouse.services.machine.Machine;
+import org.posthouse.services.machine.MachineService;
 import org.posthouse.services.machine.Subprocess;
 import org.posthouse.transport.route.HostNames;
 import picocli.CommandLine.Command;
@@ -95,6 +96,9 @@ final class SetupCommand extends LocalCommand implements Callable<Integer> {
     @Mixin
     private SetupNetwork network;
 
+    @Mixin
+    private SetupEncryption encryption;
+
     @Option(
             names = "--scan",
             negatable = true,
@@ -143,7 +147,13 @@ final class SetupCommand extends LocalCommand implements Callable<Integer> {
         if (!admit.isEmpty() && !creates() && machine.nodeFile().isEmpty()) {
             throw new IOException("run --admit on the first machine, with sudo; there is no node in " + machine.dir());
         }
-        SetupFolder folder = new SetupFolder(machine, network);
+        encryption.prepare(machine, questions, this::say);
+        encryption.convert(machine);
+        boolean onlyFrontEnd = MachineService.of(machine).equals(List.of(MachineService.FRONT_END));
+        if (encryption.wanted() && onlyFrontEnd && !join && !creates() && !foreground) {
+            return encryptedFrontEnd(machine);
+        }
+        SetupFolder folder = new SetupFolder(machine, network, encryption);
         boolean fresh = machine.nodeFile().isEmpty();
         Optional<FirstUser> first = fresh ? write(folder) : Optional.empty();
         folder.requireNode();
@@ -156,8 +166,10 @@ final class SetupCommand extends LocalCommand implements Callable<Integer> {
         Machine.NodeFile node = machine.nodeFile().orElseThrow();
         say("This machine is " + (fresh ? "" : "set up already, and stays ") + node.name() + " at " + node.address()
                 + ", in " + machine.dir() + ".");
+        encryption.lock();
         if (!foreground) {
             say(starter.start(machine));
+            encryption.awaitUnlocked();
             complete(machine, first);
             return 0;
         }
@@ -165,6 +177,7 @@ final class SetupCommand extends LocalCommand implements Callable<Integer> {
         Supervisor supervisor = new Supervisor(machine, Subprocess.launcher(), false);
         supervisor.start();
         try {
+            encryption.awaitUnlocked();
             complete(machine, first);
         } catch (IOException | IllegalArgumentException e) {
             // The other machines may need this one to come up at all.
@@ -172,6 +185,14 @@ final class SetupCommand extends LocalCommand implements Callable<Integer> {
         }
         supervisor.await();
         return 0;
+    }
+
+    /// A machine with only a front end has nothing else to set up.
+    private int encryptedFrontEnd(Machine machine) throws IOException {
+        encryption.lock();
+        say(starter.start(machine));
+        encryption.awaitUnlocked();
+        return say(machine.frontEndFolder() + " is encrypted.");
     }
 
     private boolean creates() {

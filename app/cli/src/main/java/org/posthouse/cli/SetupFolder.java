@@ -25,7 +25,7 @@ import org.posthouse.transport.route.HostNames;
 
 /// Writes the folder of a machine with a node, a front end and an operator. `node.json` comes last, so a setup that
 /// was cut short begins again.
-record SetupFolder(Machine machine, SetupNetwork network) {
+record SetupFolder(Machine machine, SetupNetwork network, SetupEncryption encryption) {
 
     /// Marks, in a front end's folder, that it is meant to share its machine with a node.
     static final String BESIDE_NODE = "beside-node";
@@ -127,6 +127,10 @@ record SetupFolder(Machine machine, SetupNetwork network) {
 
     private void begin() throws IOException {
         AtomicFiles.write(machine.dir().resolve(Machine.SETUP_BEGUN), new byte[0]);
+        encryption.create(machine, MachineService.NODE);
+        if (network.frontEnd()) {
+            encryption.create(machine, MachineService.FRONT_END);
+        }
         // An earlier attempt may have been to create a cluster.
         Files.deleteIfExists(machine.nodeFolder().resolve(NodeSetup.FORMING));
         machine.settings(MachineService.FRONT_END).delete();

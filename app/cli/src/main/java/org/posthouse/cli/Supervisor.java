@@ -10,10 +10,12 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.posthouse.cli.container.HealthFile;
+import org.posthouse.cli.encryption.ServiceFolder;
 import org.posthouse.files.OwnFolder;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.services.machine.Build;
@@ -40,6 +42,7 @@ final class Supervisor implements AutoCloseable {
     private final boolean logFiles;
     private final Map<MachineService, Process> children = new EnumMap<>(MachineService.class);
     private final Map<MachineService, Long> started = new EnumMap<>(MachineService.class);
+    private final Map<MachineService, Optional<String>> obstacles = new EnumMap<>(MachineService.class);
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile boolean closed;
     private Consumer<MachineService> beforeStart = _ -> {};
@@ -138,12 +141,24 @@ final class Supervisor implements AutoCloseable {
                     || System.nanoTime() - started.get(service) > BETWEEN_STARTS.toNanos();
             if (due && !children.containsKey(service) && mayStart.test(service)) {
                 started.put(service, System.nanoTime());
-                beforeStart.accept(service);
-                children.put(service, launch(service));
+                if (!logFiles || canLog(service)) {
+                    beforeStart.accept(service);
+                    children.put(service, launch(service));
+                }
             }
         } catch (IOException e) {
             LOG.error("The {} cannot be started.", service.word(), e);
         }
+    }
+
+    /// A service opens its log before it could wait for the key of the folder that the log is in.
+    private boolean canLog(MachineService service) {
+        Optional<String> obstacle = FolderKeys.open(ServiceFolder.of(machine, service));
+        if (obstacle.isPresent() && !obstacle.equals(obstacles.get(service))) {
+            LOG.error("Waiting: {}.", obstacle.get());
+        }
+        obstacles.put(service, obstacle);
+        return obstacle.isEmpty();
     }
 
     private Process launch(MachineService service) throws IOException {
@@ -161,7 +176,8 @@ final class Supervisor implements AutoCloseable {
         environment.putIfAbsent(
                 "ROCKSDB_SHAREDLIB_DIR", machine.dir().resolve(FOLDER).toString());
         if (logFiles) {
-            String options = " -Dposthouse.log.to=FILE -Dposthouse.log=" + FOLDER + "/" + service.word() + ".log";
+            String folder = ServiceFolder.of(machine, service).state().encrypted() ? service.word() + "/log" : FOLDER;
+            String options = " -Dposthouse.log.to=FILE -Dposthouse.log=" + folder + "/" + service.word() + ".log";
             environment.merge("POSTHOUSE_JAVA_OPTS", options, String::concat);
         }
         return builder.start();

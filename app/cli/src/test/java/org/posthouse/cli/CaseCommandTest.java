@@ -136,7 +136,7 @@ class CaseCommandTest extends SampleFixture {
     private void validated(Path dir) throws IOException {
         assertThat(said(3, "validate --html " + folder.resolve("r.html")))
                 .contains("f1: it is on the machine of n1")
-                .contains("test 4 of 9: paths");
+                .contains("test 4 of 10: paths");
         assertThat(said(3, "validate --without folder")).contains("fsync-true: n1: how long fsync takes");
         Reports reports = new Reports(dir);
         assertThat(reports.names()).isNotEmpty();

@@ -201,6 +201,7 @@ class ValidateCommandTest {
                                 node.folder().rotating(),
                                 Optional.of(new NodeFacts.Fsync(200, 90, 200, 900, 4000))),
                         Optional.of(true),
+                        Optional.of("fscrypt"),
                         node.limits(),
                         node.interfaces(),
                         node.addresses(),

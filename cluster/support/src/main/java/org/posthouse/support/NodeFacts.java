@@ -12,6 +12,7 @@ import java.util.Optional;
 /// @param platform what runs there
 /// @param folder where its data are
 /// @param folderClosed whether its account alone gets into that folder
+/// @param encryption of that folder: `fscrypt`, `dm-crypt` or `none`
 /// @param limits that its process has
 /// @param interfaces to networks, but for loopback
 /// @param addresses whether names and addresses of nodes lead to each other there
@@ -26,6 +27,7 @@ public record NodeFacts(
         Platform platform,
         Folder folder,
         Optional<Boolean> folderClosed,
+        Optional<String> encryption,
         Limits limits,
         Optional<List<Interface>> interfaces,
         Optional<List<Name>> addresses,
@@ -166,6 +168,7 @@ public record NodeFacts(
                 new Place(machine, Optional.empty(), Optional.empty()),
                 platform,
                 Folder.UNKNOWN,
+                Optional.empty(),
                 Optional.empty(),
                 Limits.UNKNOWN,
                 Optional.empty(),

@@ -114,6 +114,10 @@ public final class ReportPage {
                     system,
                     platform.memoryBytes().map(Words::bytes).orElse(""),
                     folder.fileSystem().orElse("")
+                            + node.encryption()
+                                    .filter(how -> !how.equals("none"))
+                                    .map(how -> ", " + how)
+                                    .orElse("")
                             + folder.freeBytes()
                                     .map(free -> ", " + Words.bytes(free) + " free")
                                     .orElse(""),

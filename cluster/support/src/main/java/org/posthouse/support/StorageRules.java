@@ -122,7 +122,16 @@ final class StorageRules {
                     "Give the folder that --dir names to the account that runs the node, and take it from all others:"
                             + " 'chmod 700'.",
                     "docs/install.md",
-                    StorageRules::folderClosed));
+                    StorageRules::folderClosed),
+            new Rule(
+                    "folder-encrypted",
+                    "The data folder is encrypted, by fscrypt or on a dm-crypt volume",
+                    Severity.NOTE,
+                    SupportLevel.SUPPORTED,
+                    "Whoever gets a plain disk, or a snapshot of it, can read all mail.",
+                    "Run 'posthouse setup --encrypt' on its machine, unless the disk itself or its host encrypts.",
+                    "docs/encryption.md",
+                    StorageRules::folderEncrypted));
 
     private StorageRules() {}
 
@@ -250,6 +259,14 @@ final class StorageRules {
                         answer.keptIf(
                                 enough, node.name(), Words.bytes(free) + " of " + Words.bytes(total) + " are free");
                     });
+        }
+    }
+
+    private static void folderEncrypted(Rule.Case of, Rule.Answer answer) {
+        for (NodeFacts node : of.nodesToKnow(NodeFacts::encryption)) {
+            answer.known(node.encryption(), node.name() + ": encryption of its data folder")
+                    .ifPresent(
+                            how -> answer.keptIf(!how.equals("none"), node.name(), "its data folder is not encrypted"));
         }
     }
 

@@ -309,6 +309,8 @@ class RulesTest {
                 "fsync-fast",
                 "600 ms (99 of 100)",
                 s -> s.node("n1").fsync = Optional.of(new NodeFacts.Fsync(200, 1000, 6000, 600_000, 900_000)));
+        kept("folder-encrypted", s -> s.node("n1").encryption = Optional.of("dm-crypt"));
+        broken("folder-encrypted", "n1: its data folder is not", s -> s.node("n1").encryption = Optional.of("none"));
         kept("folder-closed", RulesTest::asItIs);
         broken("folder-closed", "n1: other accounts", s -> s.node("n1").folderClosed = Optional.of(false));
         kept("free-space", RulesTest::asItIs);

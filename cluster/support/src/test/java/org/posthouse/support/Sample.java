@@ -66,6 +66,7 @@ final class Sample {
         Optional<Boolean> rotating = Optional.of(false);
         Optional<NodeFacts.Fsync> fsync = Optional.of(new NodeFacts.Fsync(200, 90, 200, 900, 4000));
         Optional<Boolean> folderClosed = Optional.of(true);
+        Optional<String> encryption = Optional.of("fscrypt");
         Optional<Long> openFiles = Optional.of(65_536L);
         Optional<Long> swap = Optional.of(0L);
         Optional<Integer> swappiness = Optional.of(60);
@@ -96,6 +97,7 @@ final class Sample {
                             operatingSystem, kernel, java, release, processors, memory, clockSource, zoneData),
                     new NodeFacts.Folder(fileSystem, mountOptions, free, total, writeCache, rotating, fsync),
                     folderClosed,
+                    encryption,
                     new NodeFacts.Limits(openFiles, swap, swappiness, hugePages),
                     interfaces,
                     addresses,

@@ -235,6 +235,7 @@ public final class FactsGatherer {
                 is.platform(),
                 read(node.name(), NodeTest.FOLDER, NodeFacts.Folder.class).orElse(NodeFacts.Folder.UNKNOWN),
                 read(node.name(), NodeTest.ACCESS, Boolean.class),
+                read(node.name(), NodeTest.ENCRYPTION, String.class).filter(how -> !how.isEmpty()),
                 is.limits(),
                 Optional.of(is.interfaces()),
                 read(node.name(), NodeTest.NAMES, NodeFacts.Name[].class).map(List::of),

@@ -31,6 +31,7 @@ import org.posthouse.agent.validation.MachineReading;
 import org.posthouse.agent.validation.NodeTest;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Node;
+import org.posthouse.files.Fscrypt;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkServices;
 import org.posthouse.link.Links;
@@ -164,7 +165,7 @@ public final class NodeTests {
     /// Makes a test here.
     ///
     /// @param goOn whether somebody still waits for it
-    /// @return as JSON: a [Machine], a [NodeFacts.Folder], names, paths, a flag, or [MailCheck]s
+    /// @return as JSON: a [Machine], a [NodeFacts.Folder], names, paths, a flag, a word, or [MailCheck]s
     byte[] make(String name, BooleanSupplier goOn) throws IOException {
         NodeTest test = test(name);
         return switch (test) {
@@ -173,6 +174,7 @@ public final class NodeTests {
             case NAMES -> Json.bytes(names().toArray());
             case PATHS -> Json.bytes(paths(goOn).toArray());
             case ACCESS -> Json.bytes(closed(folder()));
+            case ENCRYPTION -> Json.bytes(encryption());
             case MAIL, DOMAINS, CERTIFICATES, SCANNING ->
                 Json.bytes(ofMail.getOrDefault(test, List::of).get().toArray());
         };
@@ -224,6 +226,16 @@ public final class NodeTests {
                 device.flatMap(one -> machine.queue(one, "write_cache")),
                 device.flatMap(machine::rotating),
                 Optional.of(FsyncTest.in(folder, goOn)));
+    }
+
+    /// As [NodeFacts#encryption]; empty if it is not known.
+    private String encryption() throws IOException {
+        return Fscrypt.stateOf(folder()).encrypted()
+                ? "fscrypt"
+                : machine.mount(folder())
+                        .flatMap(mount -> machine.encrypted(mount.device()))
+                        .map(encrypted -> encrypted ? "dm-crypt" : "none")
+                        .orElse("");
     }
 
     /// Whether only its owner gets into a folder: one on the way to it is enough to keep the others out.

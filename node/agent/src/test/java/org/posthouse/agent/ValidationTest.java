@@ -71,7 +71,7 @@ class ValidationTest extends WithCluster {
                 },
                 () -> progress + ", " + gathered.get().paths());
         ClusterFacts facts = gathered.get();
-        assertThat(progress).hasSize(9).first().isEqualTo("test 1 of 9: machine");
+        assertThat(progress).hasSize(10).first().isEqualTo("test 1 of 10: machine");
         assertThat(facts.nodes()).hasSize(3).allSatisfy(node -> {
             assertThat(node.answered()).isTrue();
             assertThat(node.place().loopback()).contains(true);
@@ -200,5 +200,29 @@ class ValidationTest extends WithCluster {
         assertThat(reading.duties()).hasSize(1).first().asString().contains("port 389");
         assertThat(MachineReading.network(new byte[] {10, 1, 2, (byte) 200}, 25))
                 .isEqualTo("10.1.2.128/25");
+    }
+
+    @Test
+    void aVolumeIsEncryptedIfAllUnderItIs() throws IOException {
+        device("8:1", "");
+        device("253:0", "CRYPT-LUKS2-0f3c-mail", "8:1");
+        device("253:1", "LVM-abc", "253:0");
+        device("253:2", "LVM-def", "253:0", "8:1");
+        device("253:3", "CRYPT-VERITY-77-root", "8:1");
+        MachineReading reading = new MachineReading(folder);
+        assertThat(List.of("253:0", "253:1"))
+                .allSatisfy(device -> assertThat(reading.encrypted(device)).contains(true));
+        assertThat(List.of("8:1", "253:2", "253:3"))
+                .allSatisfy(device -> assertThat(reading.encrypted(device)).contains(false));
+        assertThat(reading.encrypted("0:41")).isEmpty();
+    }
+
+    private void device(String number, String uuid, String... below) throws IOException {
+        Path device = folder.resolve("sys/dev/block/" + number);
+        Files.writeString(Files.createDirectories(device.resolve("dm")).resolve("uuid"), uuid + "\n");
+        for (String each : below) {
+            Files.writeString(
+                    Files.createDirectories(device.resolve("slaves/d" + each)).resolve("dev"), each + "\n");
+        }
     }
 }

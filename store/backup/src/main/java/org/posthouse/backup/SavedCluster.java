@@ -8,6 +8,7 @@ import org.apache.commons.io.file.PathUtils;
 import org.posthouse.backup.storage.FileFailures;
 import org.posthouse.backup.storage.Target;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.files.TemporaryFiles;
 import org.posthouse.mailstore.StoreRuntime;
 
 /// Reads a backup's configuration without a running cluster.
@@ -18,7 +19,7 @@ public final class SavedCluster {
     ///
     /// @throws IOException if there is none that this release can restore with this key
     public static ClusterImage read(Target target, BackupKey key, long at, StoreRuntime runtime) throws IOException {
-        Path work = Files.createTempDirectory("posthouse-restore");
+        Path work = Files.createTempDirectory(TemporaryFiles.folder(), "posthouse-restore");
         try {
             Repository repository = new Repository(target.storage(), key, work, runtime);
             if (!repository.exists()) {

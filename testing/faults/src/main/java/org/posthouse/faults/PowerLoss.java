@@ -17,9 +17,11 @@ import org.posthouse.faults.runner.Blow;
 import org.posthouse.faults.runner.Fault;
 import org.posthouse.faults.runner.MailLoad;
 import org.posthouse.faults.runner.Rounds;
+import org.posthouse.files.Fscrypt;
 import org.posthouse.files.damage.DamageLog;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.ClusterStatus.VirtualServer;
+import org.posthouse.testkit.DiskEncryption;
 import org.posthouse.testkit.PowerDisk;
 import org.posthouse.testkit.Processes;
 import org.posthouse.testkit.RunningCluster;
@@ -52,6 +54,9 @@ final class PowerLoss extends Rounds {
             description = "The index is flushed at so many bytes. Default: ${DEFAULT-VALUE}.")
     private long flushBytes;
 
+    @Option(names = "--encrypted", description = "The kernel encrypts all files of the disk.")
+    private boolean encrypted;
+
     @Mixin
     private final MailLoad mail = new MailLoad(this);
 
@@ -73,14 +78,16 @@ final class PowerLoss extends Rounds {
 
     @Override
     public void run() throws IOException {
-        Optional<String> missing =
-                hasGround() ? Optional.of("the cluster is not on a disk of its own") : PowerDisk.missing(parent());
+        DiskEncryption encryption = encrypted ? DiskEncryption.EVERYTHING : DiskEncryption.NONE;
+        Optional<String> missing = hasGround()
+                ? Optional.of("the cluster is not on a disk of its own")
+                : PowerDisk.missing(parent(), encryption);
         if (missing.isPresent()) {
             report().leftOut("the loss of unflushed data, so the nodes are only killed", missing.get());
             super.run();
             return;
         }
-        try (PowerDisk mounted = PowerDisk.mounted(parent())) {
+        try (PowerDisk mounted = PowerDisk.mounted(parent(), encryption)) {
             disk = Optional.of(mounted);
             boolean held = false;
             try {
@@ -104,6 +111,9 @@ final class PowerLoss extends Rounds {
     @Override
     protected void prepare() throws IOException {
         if (disk.isPresent()) {
+            if (encrypted) {
+                report().expect(Fscrypt.stateOf(cluster().folder()).encrypted(), "the cluster's folder is encrypted");
+            }
             disk.get().flush();
         }
     }

@@ -18,9 +18,11 @@ final class LoopDisk implements AutoCloseable {
 
     private final Path image;
     private final Path folder;
+    private final DiskEncryption encryption;
     private boolean hangs;
 
-    private LoopDisk(Path image, Path folder) {
+    private LoopDisk(Path image, Path folder, DiskEncryption encryption) {
+        this.encryption = encryption;
         this.image = image;
         this.folder = folder;
     }
@@ -49,20 +51,32 @@ final class LoopDisk implements AutoCloseable {
 
     /// Makes one and mounts it on this empty folder.
     static LoopDisk mounted(Path image, Path folder, long bytes) throws IOException {
+        return mounted(image, folder, bytes, DiskEncryption.NONE);
+    }
+
+    static LoopDisk mounted(Path image, Path folder, long bytes, DiskEncryption encryption) throws IOException {
         run("truncate", "-s", Long.toString(bytes), image.toString());
-        run("mkfs.ext4", "-q", "-m", "0", image.toString());
-        mount(image, folder);
+        run(
+                "mkfs.ext4",
+                "-q",
+                "-m",
+                "0",
+                "-O",
+                encryption == DiskEncryption.NONE ? "^encrypt" : "encrypt",
+                image.toString());
+        mount(image, folder, encryption);
         if (bytes > MachineSize.SMALL.diskBytes()) {
             // Otherwise each block is cached twice. Not every file system under the image supports it.
             run("sh", "-c", "losetup --direct-io=on \"$(findmnt -no SOURCE \"$1\")\" || true", "sh", folder.toString());
         }
         Files.delete(folder.resolve("lost+found"));
-        return new LoopDisk(image, folder);
+        return new LoopDisk(image, folder, encryption);
     }
 
-    private static void mount(Path image, Path folder) throws IOException {
+    private static void mount(Path image, Path folder, DiskEncryption encryption) throws IOException {
+        String more = encryption == DiskEncryption.EVERYTHING ? ",test_dummy_encryption=v2" : "";
         // Reading must write nothing: commands read there while the disk hangs.
-        run("mount", "-o", "loop,noatime,errors=remount-ro", image.toString(), folder.toString());
+        run("mount", "-o", "loop,noatime,errors=remount-ro" + more, image.toString(), folder.toString());
     }
 
     /// The file system meets an error: its journal is aborted, and it takes no more writes, to open files neither.
@@ -75,7 +89,7 @@ final class LoopDisk implements AutoCloseable {
         run("umount", folder.toString());
         // Each `ip netns exec` has a copy of the mount, which goes with its mount point only.
         Files.delete(folder);
-        mount(image, Files.createDirectory(folder));
+        mount(image, Files.createDirectory(folder), encryption);
     }
 
     /// From now on every write hangs.

@@ -38,12 +38,16 @@ public final class PowerDisk implements AutoCloseable {
 
     /// Why none can be made in this folder; empty if one can.
     public static Optional<String> missing(Path in) {
+        return missing(in, DiskEncryption.NONE);
+    }
+
+    public static Optional<String> missing(Path in, DiskEncryption encryption) {
         String what = "no disk that can lose power (that takes root, loop devices and mkfs.ext4)";
         if (Installed.program("mkfs.ext4").isEmpty() || !Installed.has("/dev/loop-control")) {
             return Optional.of(what);
         }
         try {
-            mounted(in, MachineSize.SMALL.diskBytes()).close();
+            mounted(in, MachineSize.SMALL.diskBytes(), encryption).close();
             return Optional.empty();
         } catch (IOException e) {
             return Optional.of(what + ": " + e.getMessage());
@@ -51,17 +55,17 @@ public final class PowerDisk implements AutoCloseable {
     }
 
     /// Makes and mounts one, in a new folder below this one.
-    public static PowerDisk mounted(Path in) throws IOException {
-        return mounted(in, BYTES);
+    public static PowerDisk mounted(Path in, DiskEncryption encryption) throws IOException {
+        return mounted(in, BYTES, encryption);
     }
 
-    private static PowerDisk mounted(Path in, long bytes) throws IOException {
+    public static PowerDisk mounted(Path in, long bytes, DiskEncryption encryption) throws IOException {
         PowerDisk made =
                 new PowerDisk(Files.createTempDirectory(in, "posthouse-power").toRealPath());
         synchronized (made) {
             Runtime.getRuntime().addShutdownHook(made.hook);
             try {
-                made.disk = LoopDisk.mounted(made.image(), Files.createDirectory(made.folder()), bytes);
+                made.disk = LoopDisk.mounted(made.image(), Files.createDirectory(made.folder()), bytes, encryption);
                 return made;
             } catch (IOException e) {
                 made.close();

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.posthouse.clock.TrustedClock;
 import org.posthouse.files.AtomicFiles;
+import org.posthouse.files.LockWatch;
 import org.posthouse.files.damage.Damage.State;
 import org.posthouse.formats.JsonMappers;
 import org.slf4j.Logger;
@@ -75,6 +76,7 @@ public final class DamageLog implements AutoCloseable {
     }
 
     private static void report(Path item, State state, String detail) {
+        LockWatch.check();
         boolean news = of(item).map(log -> log.add(new Damage(log.relative(item).toString(), state, detail, now())))
                 .orElse(true);
         if (news && (state == State.REPAIRED || state == State.REBUILT)) {

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
+import org.posthouse.files.TemporaryFiles;
 
 /// A temporary Maildir that `doveadm` makes of an mdbox or sdbox. It works on a copy, since it writes to what it
 /// reads, and with a configuration of its own, so that it leaves a running Dovecot alone.
@@ -24,7 +25,7 @@ final class DboxCopy implements AutoCloseable {
     private final Path folder;
 
     DboxCopy() throws IOException {
-        folder = Files.createTempDirectory("posthouse-");
+        folder = Files.createTempDirectory(TemporaryFiles.folder(), "posthouse-");
     }
 
     static boolean recognises(Path directory) throws IOException {

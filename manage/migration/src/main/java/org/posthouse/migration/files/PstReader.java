@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 import org.posthouse.calendars.CollectionId;
 import org.posthouse.calendars.SourceCollection;
 import org.posthouse.calendars.format.VComponent;
+import org.posthouse.files.TemporaryFiles;
 import org.posthouse.formats.LogText;
 import org.posthouse.mail.MailboxNames;
 import org.posthouse.mailstore.actions.Action.Stamp;
@@ -78,7 +79,7 @@ final class PstReader {
     /// Silences the standard streams meanwhile: the library prints parts of the file there, which would spoil JSON.
     static synchronized void read(Path path, String where, List<String> top, MailSink sink) throws IOException {
         if (PackedFile.zipped(path)) {
-            Path copy = Files.createTempFile("posthouse-", ".pst");
+            Path copy = TemporaryFiles.create(".pst");
             try {
                 PackedFile.copy(path, copy);
                 read(copy, where, top, sink);

@@ -16,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.posthouse.admin.Operation;
+import org.posthouse.files.TemporaryFiles;
 import org.posthouse.formats.JsonMappers;
 import org.posthouse.operations.Argument;
 import org.posthouse.operations.Declaration;
@@ -99,7 +100,7 @@ record ConfigCall(Declaration declaration, ObjectNode arguments, JsonNode prompt
             boolean upload = argument.kind() == Operation.Kind.UPLOAD
                     && !text.matches(argument.declared().literal());
             if (upload) {
-                uploads.add(Files.createTempFile("posthouse-", "")); // Only its owner can read it.
+                uploads.add(TemporaryFiles.create(""));
                 text = Files.write(uploads.getLast(), content(text)).toString();
             }
             if (upload || value.isObject()) {

@@ -168,6 +168,7 @@ public final class InventoryFile {
                 node.platform(),
                 node.folder(),
                 node.folderClosed(),
+                node.encryption(),
                 node.limits(),
                 node.interfaces(),
                 node.addresses(),
@@ -210,6 +211,7 @@ public final class InventoryFile {
                         fields.choice("write-cache", List.of("write back", "write through", "volatile"), word -> word),
                         fields.flag("rotating"),
                         Optional.empty()),
+                Optional.empty(),
                 Optional.empty(),
                 new NodeFacts.Limits(
                         fields.number("open-files", 1, NUMBER_MAX).map(Integer::longValue),

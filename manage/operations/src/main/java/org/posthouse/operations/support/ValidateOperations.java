@@ -75,7 +75,8 @@ public final class ValidateOperations {
             @Arg(
                     value = "--without TEST",
                     split = ",",
-                    help = "Skip tests: folder, names, paths, access, mail, domains, certificates, scanning.")
+                    help = "Skip tests: folder, names, paths, access, encryption, mail, domains, certificates,"
+                            + " scanning.")
             List<NodeTest> without,
 
             @Arg(

@@ -34,7 +34,7 @@ public final class SystemdNotify {
     }
 
     /// Has `systemctl status` show what this process waits for. Units that start after it are not held up meanwhile.
-    static void waiting(String why) {
+    public static void waiting(String why) {
         tell("READY=1\nSTATUS=" + why);
     }
 

@@ -153,6 +153,27 @@ public record MachineReading(Path root) {
                 .or(() -> read("sys/dev/block/" + device + "/../queue/" + what));
     }
 
+    /// Whether a device is a dm-crypt volume, or lies wholly on such, as LVM or RAID may. Empty for a file system
+    /// that names no device, such as Btrfs or ZFS.
+    public Optional<Boolean> encrypted(String device) {
+        String folder = "sys/dev/block/" + device;
+        if (!Files.isDirectory(root.resolve(folder))) {
+            return Optional.empty();
+        }
+        // cryptsetup names its volumes CRYPT-TYPE-...; other types only check what they read.
+        if (read(folder + "/dm/uuid").orElse("").matches("CRYPT-(LUKS\\d|PLAIN|LOOPAES|TCRYPT|BITLK|FVAULT2)-.*")) {
+            return Optional.of(true);
+        }
+        List<Boolean> below = Stream.ofNullable(
+                        root.resolve(folder + "/slaves").toFile().list())
+                .flatMap(Stream::of)
+                .map(name -> read(folder + "/slaves/" + name + "/dev")
+                        .flatMap(this::encrypted)
+                        .orElse(false))
+                .toList();
+        return Optional.of(!below.isEmpty() && !below.contains(false));
+    }
+
     /// Whether a disk turns. A virtual one says so whatever is under it, so of those it is not known.
     public Optional<Boolean> rotating(String device) {
         boolean virtual = read("sys/dev/block/" + device + "/uevent").stream()

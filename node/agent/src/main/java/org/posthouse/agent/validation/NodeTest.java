@@ -18,6 +18,8 @@ public enum NodeTest {
     PATHS(Duration.ofSeconds(40)),
     /// Whether other accounts get into the data folder.
     ACCESS(Duration.ofSeconds(5)),
+    /// Whether the data folder, or the volume under it, is encrypted.
+    ENCRYPTION(Duration.ofSeconds(5)),
     /// Whether the cluster's ports relay; what DNS says of it; one connection to a mail server outside.
     MAIL(Duration.ofSeconds(45)),
     /// What DNS says of each domain's MX, DKIM key and DMARC policy.

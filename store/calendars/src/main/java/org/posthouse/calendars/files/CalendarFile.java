@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,6 +33,7 @@ import org.posthouse.calendars.format.LetterCase;
 import org.posthouse.calendars.format.TimeZones;
 import org.posthouse.calendars.format.VComponent;
 import org.posthouse.calendars.format.VProperty;
+import org.posthouse.files.TemporaryFiles;
 
 /// Reads an `.ics` file into items (RFC 4791, 4.1). A series, its exceptions and its zones may be anywhere in the file,
 /// so the components wait in a temporary file, and only their places in memory.
@@ -74,7 +74,7 @@ public final class CalendarFile {
     public static void read(InputStream in, String where, Optional<SourceCollection> into, ItemSink sink)
             throws IOException {
         try (FileChannel spool = FileChannel.open(
-                Files.createTempFile("posthouse-", ".ics"),
+                TemporaryFiles.create(".ics"),
                 StandardOpenOption.READ,
                 StandardOpenOption.WRITE,
                 StandardOpenOption.DELETE_ON_CLOSE)) {

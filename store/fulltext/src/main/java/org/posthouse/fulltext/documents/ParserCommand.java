@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.posthouse.files.TemporaryFiles;
 
 /// The command line of the child: the node's own Java and class path, without its priority and capabilities.
 final class ParserCommand {
@@ -31,6 +32,7 @@ final class ParserCommand {
                 "-XX:+SuppressFatalErrorMessage",
                 "-XX:+DisplayVMOutputToStderr",
                 "-Xlog:disable",
+                "-Djava.io.tmpdir=" + TemporaryFiles.folder(),
                 "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
                 "-Djava.awt.headless=true",
                 // Every node formats a sheet's numbers and dates alike.

@@ -1,0 +1,26 @@
+package org.posthouse.files;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// Where a node or front end puts temporary files that may hold users' text. Those must not leave an encrypted folder.
+public final class TemporaryFiles {
+    private static final String PROPERTY = "java.io.tmpdir";
+
+    private TemporaryFiles() {}
+
+    /// From now on. The JDK's own default stays what it was at the start.
+    public static void keepIn(Path folder) {
+        System.setProperty(PROPERTY, folder.toString());
+    }
+
+    public static Path folder() {
+        return Path.of(System.getProperty(PROPERTY));
+    }
+
+    /// A new empty file that only its owner can read.
+    public static Path create(String suffix) throws IOException {
+        return Files.createTempFile(folder(), "posthouse-", suffix);
+    }
+}
