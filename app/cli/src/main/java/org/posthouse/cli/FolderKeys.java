@@ -2,19 +2,20 @@ package org.posthouse.cli;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
-import org.apache.commons.io.file.PathUtils;
 import org.posthouse.app.NodeProcess;
 import org.posthouse.cli.encryption.KeySource;
 import org.posthouse.cli.encryption.ServiceFolder;
 import org.posthouse.files.Fscrypt;
 import org.posthouse.files.LockWatch;
 import org.posthouse.files.TemporaryFiles;
+import org.posthouse.services.machine.LocalFiles;
 import org.posthouse.services.machine.Machine;
 import org.posthouse.services.machine.MachineService;
 import org.posthouse.services.machine.SystemdNotify;
@@ -92,6 +93,15 @@ final class FolderKeys {
         }
     }
 
+    private static void empty(Path folder) throws IOException {
+        for (Path entry : LocalFiles.entries(folder)) {
+            if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+                empty(entry);
+            }
+            Files.delete(entry);
+        }
+    }
+
     private static boolean enter(ServiceFolder folder) {
         Optional<Fscrypt> found = Fscrypt.find(folder.path());
         if (found.isEmpty()) {
@@ -108,7 +118,7 @@ final class FolderKeys {
             Path temporary = folder.path().resolve("tmp");
             TemporaryFiles.keepIn(temporary);
             try {
-                PathUtils.cleanDirectory(Files.createDirectories(temporary));
+                empty(Files.createDirectories(temporary));
             } catch (IOException e) {
                 LOG.warn("Cannot prepare {}: {}", temporary, e.toString()); // A full disk must not stop the start.
             }

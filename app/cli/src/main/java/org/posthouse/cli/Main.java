@@ -66,13 +66,13 @@ public final class Main implements Runnable {
             UpgradeCommand.class);
 
     /// The order in the help. Other commands follow.
-    private static final String ORDER =
-            "setup run unlock cluster up down status events validate case plan move group resource"
-                    + " resource-type user import export alias forward list sieve ldap oidc queue trace quarantine incident"
-                    + " recall backup restore undelete retention hold mail"
-                    + " folder domain dmarc connector feed scan certificate metrics alert node"
-                    + " server front-end site operator console role token access app-password audit api settings"
-                    + " config apply upgrade";
+    private static final String ORDER = "setup run unlock"
+            + " cluster up down status events validate case plan move group resource"
+            + " resource-type user import export alias forward list sieve ldap oidc queue trace quarantine incident"
+            + " recall backup restore undelete retention hold mail"
+            + " folder domain dmarc connector feed scan certificate metrics alert node"
+            + " server front-end site operator console role token access app-password audit api settings"
+            + " config apply upgrade";
 
     /// These need all others beside them.
     private static final List<Class<?>> ABOUT_ALL =

@@ -73,7 +73,8 @@ public final class PasswordHash {
         return MessageDigest.isEqual(expected, actual);
     }
 
-    private static byte[] argon2id(byte[] password, byte[] salt, int memoryKib, int passes, int lanes, int bytes) {
+    /// Argon2id of RFC 9106, version 1.3.
+    public static byte[] argon2id(byte[] password, byte[] salt, int memoryKib, int passes, int lanes, int bytes) {
         Optional<byte[]> quickly =
                 lanes == 1 ? Sodium.argon2id(password, salt, memoryKib, passes, bytes) : Optional.empty();
         return quickly.orElseGet(() -> inJava(password, salt, memoryKib, passes, lanes, bytes));

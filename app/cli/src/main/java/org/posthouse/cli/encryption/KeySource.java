@@ -10,8 +10,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
-import org.bouncycastle.crypto.params.Argon2Parameters;
+import org.posthouse.directory.PasswordHash;
 import org.posthouse.files.AtomicFiles;
 import org.posthouse.formats.JsonMappers;
 
@@ -56,17 +55,7 @@ public record KeySource(String salt, String command) {
 
     /// The key for the kernel, which does no stretching itself. The caller wipes it.
     byte[] key(byte[] secret) {
-        Argon2BytesGenerator argon2 = new Argon2BytesGenerator();
-        argon2.init(new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
-                .withVersion(Argon2Parameters.ARGON2_VERSION_13)
-                .withMemoryAsKB(MEMORY_KIB)
-                .withIterations(PASSES)
-                .withParallelism(LANES)
-                .withSalt(HexFormat.of().parseHex(salt))
-                .build());
-        byte[] key = new byte[KEY_BYTES];
-        argon2.generateBytes(secret, key);
-        return key;
+        return PasswordHash.argon2id(secret, HexFormat.of().parseHex(salt), MEMORY_KIB, PASSES, LANES, KEY_BYTES);
     }
 
     /// Runs a key command, and returns the secret.
