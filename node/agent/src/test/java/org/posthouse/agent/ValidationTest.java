@@ -66,7 +66,7 @@ class ValidationTest extends WithCluster {
                 () -> {
                     progress.clear();
                     gathered.set(gather("n1", Arrays.asList(NodeTest.values()), progress::add));
-                    return progress.size() == 9
+                    return progress.size() == 10
                             && gathered.get().paths().stream().allMatch(path -> path.linked());
                 },
                 () -> progress + ", " + gathered.get().paths());
