@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Deque;
@@ -110,6 +111,15 @@ public final class Journal {
 
     Journal(InstantSource clock) {
         this.clock = clock;
+    }
+
+    /// Returns when the call of a record of [#CALLS] began, in Unix time.
+    public static long secondsOf(String memo) {
+        try {
+            return JSON.readTree(memo).path("millis").asLong() / 1000;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /// Answers a call that changes nothing but memos.

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.posthouse.account.index.Email;
 import org.posthouse.clock.TrustedClock;
 import org.posthouse.mail.Flags;
@@ -211,11 +212,32 @@ public record Uploads(InstantSource clock, long userBytesMax, int userUploadsMax
 
     /// Removes everybody's that are too old.
     public void expire(MailStore store) {
+        long _ = removeAll(store, this::expired);
+    }
+
+    /// @param submissionId of a held message; `""` for an upload
+    public record Listed(String storedAs, String submissionId, Optional<MessageRow> row) {}
+
+    /// @return how many it has removed
+    public static long removeIf(MailStore store, Predicate<Listed> goes) {
+        return removeAll(store, kept -> {
+            int blank = kept.blob().lastIndexOf(' ');
+            String id = kept.blob().substring(blank + 1);
+            String user = MemoTables.userOf(kept.blob().substring(0, blank)).orElseThrow();
+            return goes.test(new Listed(user, id.startsWith(HELD) ? id : "", kept.row(store)));
+        });
+    }
+
+    private static long removeAll(MailStore store, Predicate<Kept> goes) {
+        long count = 0;
         for (List<Kept> page = list(store, "", "");
                 !page.isEmpty();
                 page = list(store, "", page.getLast().key() + "\0")) {
-            remove(store, page.stream().filter(this::expired).toList());
+            List<Kept> some = page.stream().filter(goes).toList();
+            remove(store, some);
+            count += some.size();
         }
+        return count;
     }
 
     private boolean expired(Kept kept) {

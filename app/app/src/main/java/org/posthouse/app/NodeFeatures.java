@@ -290,7 +290,7 @@ final class NodeFeatures {
     }
 
     private void addAdministration(PeerIdentity identity) throws IOException {
-        features.add(new ComplianceFeature(node, imap::texts, features::eraseSteps));
+        features.add(new ComplianceFeature(node, imap::texts, () -> features.ofType(Feature.class)));
         features.addLate(new WipeFeature(node, () -> features.ofType(Feature.class)));
         features.add(new UndoFeature(node, Identities.KIND));
         features.addLate(new BackupFeature(node, secrets, keyFiles::allKeys, keyFiles::keep, syslog));

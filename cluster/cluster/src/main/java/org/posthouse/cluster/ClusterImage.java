@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.maps.SortedMaps;
 import org.posthouse.cluster.values.OmitDefault;
@@ -282,6 +283,20 @@ public record ClusterImage(
 
     public ClusterImage directory(DirectoryImage changed) {
         return copy(next -> next.directory = changed);
+    }
+
+    /// With other words in its history and its answers.
+    public ClusterImage retold(UnaryOperator<String> edit) {
+        return copy(next -> {
+            next.history = history.stream()
+                    .map(line -> new HistoryEntry(line.version(), line.at(), edit.apply(line.text()), line.before()))
+                    .toList();
+            next.answers = answers.stream()
+                    .map(each -> new Answer(
+                            each.request,
+                            new Reply(each.reply.accepted(), edit.apply(each.reply.message()), each.reply.values())))
+                    .toList();
+        });
     }
 
     public ClusterImage answered(Answer answer) {

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.posthouse.delivery.Incident;
@@ -85,6 +86,21 @@ final class Incidents {
 
     void told(List<Incident> some) {
         untold.remove(some.stream().map(Incidents::key));
+    }
+
+    /// Takes some recipients out of an incident, which goes with its last one.
+    void erase(Incident incident, Predicate<String> whom) {
+        String key = key(incident);
+        for (Records<Incident> records : List.of(all, untold)) {
+            records.get(key).ifPresent(known -> {
+                List<String> others =
+                        known.recipients().stream().filter(whom.negate()).toList();
+                records.write(
+                        others.isEmpty()
+                                ? records.kind().removing(key)
+                                : records.kind().putting(key, known.forOnly(others, known.seconds())));
+            });
+        }
     }
 
     void expire(Instant before) {

@@ -338,7 +338,7 @@ public final class Quarantine implements IncidentSink {
         return locks.get((int) (number % STRIPES));
     }
 
-    private Optional<MessageRow> row(long number) {
+    Optional<MessageRow> row(long number) {
         return store.messages(mailboxId(), UidSet.of(number)).stream().findFirst();
     }
 

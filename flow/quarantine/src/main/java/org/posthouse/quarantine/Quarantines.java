@@ -15,10 +15,13 @@ import org.posthouse.delivery.AddressBook;
 import org.posthouse.delivery.SpoolSpace;
 import org.posthouse.delivery.Trace;
 import org.posthouse.delivery.engines.ContentScanners;
+import org.posthouse.delivery.scanning.ScanDecisions;
 import org.posthouse.directory.Delegates;
 import org.posthouse.directory.ReleaseAddress;
+import org.posthouse.feature.EraseStep;
 import org.posthouse.feature.Feature;
 import org.posthouse.feature.LocalNode;
+import org.posthouse.feature.MailNotes;
 import org.posthouse.feature.OwnerCalls;
 import org.posthouse.folders.Reminders;
 import org.posthouse.formats.JsonMappers;
@@ -67,6 +70,19 @@ public final class Quarantines implements Feature {
                 store,
                 _ -> new Quarantine(
                         store, () -> Site.settings(node.image().settings()), node.clock(), node.background()));
+    }
+
+    @Override
+    public List<EraseStep> eraseSteps() {
+        return List.of(
+                new EraseStep(
+                        "quarantined messages", scope -> new QuarantineErasure(of(scope.store()), scope).messages()),
+                new EraseStep("incidents", scope -> new QuarantineErasure(of(scope.store()), scope).incidents()));
+    }
+
+    @Override
+    public List<MailNotes<?>> mailNotes() {
+        return List.of(ScanDecisions.NOTES);
     }
 
     @Override

@@ -127,8 +127,8 @@ public final class AddressScan extends PagedScan {
                         item.dateSeconds(),
                         item.bodyId(),
                         item.size(),
-                        MailSearch.field(message, "From"),
-                        MailSearch.field(message, "Subject")));
+                        MailSearch.field(message.headers(), "From"),
+                        MailSearch.field(message.headers(), "Subject")));
             }
         } catch (IOException _) {
             unreadable++;

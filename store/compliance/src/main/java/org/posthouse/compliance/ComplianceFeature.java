@@ -8,7 +8,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.posthouse.cluster.MailMove;
-import org.posthouse.feature.EraseStep;
 import org.posthouse.feature.Feature;
 import org.posthouse.feature.LocalNode;
 import org.posthouse.feature.OwnerCalls;
@@ -26,17 +25,17 @@ public final class ComplianceFeature implements Feature {
     private final LocalNode node;
     private final Function<String, Optional<FullText>> texts;
     private final Erasures erasures;
-    private final Supplier<List<EraseStep>> steps;
+    private final Supplier<List<Feature>> features;
     private final Map<String, Running> running = new ConcurrentHashMap<>();
 
     private record Running(MailStore store, Epoch epoch, ComplianceJobs jobs) {}
 
     /// @param texts finds this node's text index of a storage group
-    /// @param steps lists those of all features
+    /// @param features lists all of the node, for what they keep of mail
     public ComplianceFeature(
-            LocalNode node, Function<String, Optional<FullText>> texts, Supplier<List<EraseStep>> steps) {
+            LocalNode node, Function<String, Optional<FullText>> texts, Supplier<List<Feature>> features) {
         this.erasures = new Erasures(node);
-        this.steps = steps;
+        this.features = features;
         this.node = node;
         this.texts = texts;
     }
@@ -88,7 +87,7 @@ public final class ComplianceFeature implements Feature {
 
     private void tick(ComplianceJobs jobs) {
         jobs.tick();
-        jobs.offer(new ErasureJob(jobs, erasures, steps));
+        jobs.offer(new ErasureJob(jobs, erasures, features));
     }
 
     /// Returns the jobs of the store's present epoch, since what they remember is stale after a change of owner.

@@ -31,6 +31,7 @@ public final class ComplianceJobs {
     }
 
     void offer(ErasureJob erasing) {
+        runner.offer("notes", new NoteSweep(server, erasing.features()));
         if (erasing.isDue()) {
             runner.offer("erasures", erasing);
         }

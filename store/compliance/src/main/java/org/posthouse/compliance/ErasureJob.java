@@ -16,20 +16,13 @@ import org.posthouse.cluster.tables.LegalHolds;
 import org.posthouse.compliance.Erasure.Part;
 import org.posthouse.compliance.Erasure.Phase;
 import org.posthouse.feature.EraseStep;
+import org.posthouse.feature.Feature;
 import org.posthouse.jobs.BackgroundJob;
-import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.StoreException;
-import org.posthouse.mailstore.actions.Action;
-import org.posthouse.mailstore.housekeeping.Retention;
-import org.posthouse.mailstore.records.RecordKinds;
-import org.posthouse.mailstore.records.Records;
 
 /// Does a virtual server's part of the erasures. All of it can be repeated, so the next owner begins the phase again.
-record ErasureJob(ComplianceJobs jobs, Erasures erasures, Supplier<List<EraseStep>> steps) implements BackgroundJob {
+record ErasureJob(ComplianceJobs jobs, Erasures erasures, Supplier<List<Feature>> features) implements BackgroundJob {
     private static final String MESSAGES = "messages";
-
-    /// Keeps all deleted mail but that of users who are gone.
-    private static final Retention FOREVER = new Retention(Duration.ofDays(365_000), Long.MAX_VALUE, 0);
 
     private OwnedServer server() {
         return jobs.server;
@@ -73,7 +66,7 @@ record ErasureJob(ComplianceJobs jobs, Erasures erasures, Supplier<List<EraseSte
         }
         var scope = new ErasureScope(server(), erasure);
         try {
-            return part.next() == Phase.REMOVING ? remove(image, erasure, scope, part) : expire(scope, part);
+            return part.next() == Phase.REMOVING ? remove(image, erasure, scope, part) : expire(erasure, scope, part);
         } catch (StoreException e) {
             if (e.kind() == StoreException.Kind.NOT_OPEN || e.kind() == StoreException.Kind.UNKNOWN) {
                 throw e;
@@ -131,32 +124,28 @@ record ErasureJob(ComplianceJobs jobs, Erasures erasures, Supplier<List<EraseSte
                 .counting(Map.of(MESSAGES, removal.get().removed()));
     }
 
-    private Part expire(ErasureScope scope, Part before) throws IOException {
+    private Part expire(Erasure erasure, ErasureScope scope, Part before) throws IOException {
+        var leftovers = new StoreLeftovers(server().store());
         jobs.removals.forgetConditions();
-        RecordKinds.forgetUsers(server().store(), server().image().directory());
-        dropDeleted();
-        Part part = before.counting(runSteps(scope));
-        dropDeleted();
-        return part.at(Phase.WIPING, "");
+        leftovers.dropDeleted();
+        Map<String, Long> counts = runSteps(scope);
+        counts.put("unfinished deliveries", leftovers.dropStaged(scope));
+        counts.merge("notes on mail", new NoteSweep(server(), features).erase(scope), Long::sum);
+        if (scope.person().filter(scope::covers).isPresent()) {
+            leftovers.forget(scope.person().get());
+            erasures.forget(erasure.heading().person(), scope.person().get());
+        }
+        leftovers.dropDeleted();
+        return before.counting(counts).at(Phase.WIPING, "");
     }
 
     private Map<String, Long> runSteps(ErasureScope scope) throws IOException {
         Map<String, Long> counts = new TreeMap<>();
-        for (EraseStep step : steps.get()) {
-            counts.merge(step.what(), step.work().run(scope), Long::sum);
+        for (Feature feature : features.get()) {
+            for (EraseStep step : feature.eraseSteps()) {
+                counts.merge(step.what(), step.work().run(scope), Long::sum);
+            }
         }
         return counts;
-    }
-
-    /// Drops the rows of all that nobody can undelete, and with them the bodies that no message has any more.
-    private void dropDeleted() {
-        for (List<Action.Purge> due = purges(), before = null; !due.equals(before); before = due, due = purges()) {
-            due.forEach(purge -> server().store().execute(CommandId.NONE, purge, Records.DEADLINE));
-        }
-        server().store().dropExpunged(Records.DEADLINE);
-    }
-
-    private List<Action.Purge> purges() {
-        return server().store().source().read(index -> FOREVER.due(index, 0));
     }
 }

@@ -1,12 +1,16 @@
 package org.posthouse.compliance;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
@@ -15,16 +19,24 @@ import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.tables.LegalHolds;
 import org.posthouse.feature.EraseStep;
+import org.posthouse.mail.Headers;
+import org.posthouse.mailstore.OpenBody;
 import org.posthouse.mailstore.service.MailStore;
 
 /// What an erasure covers in one virtual server, for one run of the features' steps.
 final class ErasureScope implements EraseStep.Scope {
+    private static final int QUOTED_BYTES_MAX = 8 << 20;
+
     private final OwnedServer server;
     private final ClusterImage image;
     private final Erasure.Heading heading;
     private final Erasure.Target target;
     private final MailSearch search;
-    private Set<Long> placed; // null until it is needed
+    private final List<String> sought;
+    private Found found; // null until it is needed
+
+    /// Of the matches in folders.
+    private record Found(Set<Long> bodies, Set<String> subjects) {}
 
     ErasureScope(OwnedServer server, Erasure erasure) {
         this.server = server;
@@ -32,6 +44,14 @@ final class ErasureScope implements EraseStep.Scope {
         this.heading = erasure.heading();
         this.target = erasure.target().orElseThrow();
         this.search = new MailSearch(server, target.query());
+        this.sought = Stream.of(
+                        target.query().fields().stream().map(MailQuery.Field::text),
+                        target.query().texts().stream(),
+                        Stream.of(heading.person()))
+                .flatMap(texts -> texts)
+                .filter(text -> !text.isEmpty())
+                .map(text -> text.toLowerCase(Locale.ROOT))
+                .toList();
     }
 
     @Override
@@ -43,6 +63,13 @@ final class ErasureScope implements EraseStep.Scope {
     public Optional<String> person() {
         return Optional.of(target.account().isEmpty() ? heading.person() : target.account())
                 .filter(name -> !name.isEmpty());
+    }
+
+    @Override
+    public List<User> users() {
+        return server.users(target.users())
+                .filter(user -> !LegalHolds.has(image, user.storedAs()))
+                .toList();
     }
 
     @Override
@@ -84,15 +111,45 @@ final class ErasureScope implements EraseStep.Scope {
         if (!namesPlaces()) {
             return search.matches(bodyId);
         }
-        if (placed == null) {
-            placed = hits(target.users(), false).map(hit -> hit.item().bodyId()).collect(Collectors.toSet());
-        }
-        return placed.contains(bodyId);
+        return found().bodies.contains(bodyId);
     }
 
     @Override
     public boolean matches(String header, long seconds) {
-        return isInTime(seconds) && !namesPlaces() && search.matches(header.getBytes(StandardCharsets.UTF_8));
+        byte[] bytes = header.getBytes(StandardCharsets.UTF_8);
+        return isInTime(seconds)
+                && ((!namesPlaces() && search.matches(bytes))
+                        || found().subjects.contains(MailSearch.field(Headers.of(bytes), "Subject")));
+    }
+
+    @Override
+    public boolean quotes(String text) {
+        String folded = text.toLowerCase(Locale.ROOT);
+        return !sought.isEmpty() && sought.stream().allMatch(folded::contains);
+    }
+
+    @Override
+    public boolean quotes(long bodyId) {
+        try (OpenBody body = store().bodies().open(bodyId)) {
+            byte[] start =
+                    body.stream(0, Math.min(body.length(), QUOTED_BYTES_MAX)).readAllBytes();
+            return quotes(new String(start, StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Searches only if a step asks. That finds something only before the removal.
+    private Found found() {
+        if (found == null) {
+            found = new Found(new HashSet<>(), new HashSet<>());
+            visit(target.users(), false, hit -> {
+                found.bodies.add(hit.item().bodyId());
+                found.subjects.add(hit.subject());
+            });
+            found.subjects.remove("");
+        }
+        return found;
     }
 
     private boolean isInTime(long seconds) {
@@ -107,26 +164,28 @@ final class ErasureScope implements EraseStep.Scope {
 
     /// Returns the users of this virtual server whose legal hold preserves some of the matches.
     SortedSet<String> held() {
-        List<User> held = target.users()
-                .users(image, true)
-                .filter(user -> user.virtualServer().equals(server.group()) && LegalHolds.has(image, user.storedAs()))
+        List<User> held = server.users(target.users())
+                .filter(user -> LegalHolds.has(image, user.storedAs()))
                 .toList();
-        Set<String> names = held.stream().map(User::storedAs).collect(Collectors.toSet());
-        Stream<String> users = target.query().ids().isEmpty() // A preserved message has another id.
-                ? hits(new UserSet(names, Set.of()), true)
-                        .filter(MailSearch.Hit::held)
-                        .map(MailSearch.Hit::user)
-                : held.stream().map(User::address);
-        return users.collect(Collectors.toCollection(TreeSet::new));
+        SortedSet<String> users = new TreeSet<>();
+        if (target.query().ids().isEmpty()) {
+            Set<String> names = held.stream().map(User::storedAs).collect(Collectors.toSet());
+            visit(new UserSet(names, Set.of()), true, hit -> {
+                if (hit.held()) {
+                    users.add(hit.user());
+                }
+            });
+        } else { // A preserved message has another id.
+            held.forEach(user -> users.add(user.address()));
+        }
+        return users;
     }
 
-    private Stream<MailSearch.Hit> hits(UserSet users, boolean held) {
-        List<MailSearch.Hit> hits = new ArrayList<>();
+    private void visit(UserSet users, boolean held, Consumer<MailSearch.Hit> visitor) {
         for (ScanPosition at = ScanPosition.START; !at.equals(ScanPosition.END); ) {
             MailSearch.Page page = new MailSearch(server, target.query()).page(users, held, true, 0, at);
-            hits.addAll(page.hits());
+            page.hits().forEach(visitor);
             at = page.next();
         }
-        return hits.stream();
     }
 }

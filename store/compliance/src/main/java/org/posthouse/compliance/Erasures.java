@@ -131,6 +131,14 @@ public final class Erasures {
         return reply.accepted() ? Optional.empty() : Optional.of(reply.message());
     }
 
+    /// Takes a person whose account is gone out of the image.
+    void forget(String address, String storedAs) throws IOException {
+        Reply reply = node.submit(new Command.ForgetPerson(address, storedAs), WITHIN);
+        if (!reply.accepted()) {
+            throw new IOException(reply.message());
+        }
+    }
+
     /// Changes an unfinished erasure, and begins its next phase if that is due. The wipe is requested with its phase.
     void update(String id, UnaryOperator<Erasure> change) throws IOException {
         for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {

@@ -242,7 +242,7 @@ public final class MailSearch extends PagedScan {
 
     private void list(Hit hit, OpenMessage message) throws IOException {
         spend(HIT_COST);
-        hits.add(hit.with(field(message, "From"), field(message, "Subject")));
+        hits.add(hit.with(field(message.headers(), "From"), field(message.headers(), "Subject")));
     }
 
     private interface MessageUse {
@@ -324,8 +324,8 @@ public final class MailSearch extends PagedScan {
                         .allMatch(test -> test.names.stream().anyMatch(name -> test.isIn(headers, name)));
     }
 
-    static String field(OpenMessage message, String name) throws IOException {
-        int[] text = FieldText.readable(message.headers().first(name))
+    static String field(Headers headers, String name) {
+        int[] text = FieldText.readable(headers.first(name))
                 .codePoints()
                 .limit(FIELD_CHARS_MAX)
                 .toArray();

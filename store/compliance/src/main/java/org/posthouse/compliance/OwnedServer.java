@@ -5,9 +5,11 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.posthouse.calendars.UserCollections;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.UpdateRegistry;
+import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.feature.LocalNode;
 import org.posthouse.fulltext.FullText;
 import org.posthouse.mailstore.service.MailStore;
@@ -45,6 +47,11 @@ record OwnedServer(LocalNode node, String group, MailStore store, Supplier<Optio
     /// Returns the Unix time that has certainly come, for deleting.
     long earliestSeconds() {
         return node.clock().earliest().getEpochSecond();
+    }
+
+    /// Returns those of some present or removed users whose mail is here.
+    Stream<User> users(UserSet among) {
+        return among.users(image(), true).filter(user -> user.virtualServer().equals(group));
     }
 
     UserCollections collections(String storedAs) {

@@ -1,7 +1,9 @@
 package org.posthouse.feature;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
+import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.mailstore.service.MailStore;
 
 /// Deletes what a feature keeps in a store of the mail or the person that is being erased (docs/erasure.md).
@@ -24,6 +26,9 @@ public record EraseStep(String what, Work work) {
         /// Returns the stored name of the person who is erased; empty for a search's matches.
         Optional<String> person();
 
+        /// Returns the covered users of this store; none for a person, whose account is gone by then.
+        List<User> users();
+
         boolean covers(String user);
 
         /// Whether a copy that waits for a recipient is covered, as the recipient's or the sender's.
@@ -38,5 +43,11 @@ public record EraseStep(String what, Work work) {
 
         /// The same for a note about a message, which has only some of its header fields.
         boolean matches(String header, long seconds);
+
+        /// Whether a text has all that the conditions search for, or the person's address.
+        boolean quotes(String text);
+
+        /// The same for the first megabytes of a body, which need not be a message.
+        boolean quotes(long bodyId);
     }
 }

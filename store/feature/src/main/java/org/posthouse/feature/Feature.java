@@ -35,6 +35,10 @@ public interface Feature {
         return List.of();
     }
 
+    default List<MailNotes<?>> mailNotes() {
+        return List.of();
+    }
+
     /// Runs once the node has started, before the feature's first tick.
     default void start() throws IOException {}
 

@@ -49,10 +49,6 @@ public final class Features {
         return all.stream().flatMap(feature -> feature.resourceTypes().stream()).toList();
     }
 
-    public List<EraseStep> eraseSteps() {
-        return all.stream().flatMap(feature -> feature.eraseSteps().stream()).toList();
-    }
-
     public void beforeLeaving(String virtualServer) {
         all.forEach(feature -> feature.beforeLeaving(virtualServer));
     }

@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.posthouse.account.AccountServer;
 import org.posthouse.account.Colleagues;
+import org.posthouse.account.Journal;
 import org.posthouse.account.index.EmailIndexes;
 import org.posthouse.account.sending.Sending;
 import org.posthouse.account.sending.SubmissionAttempt;
@@ -30,8 +31,10 @@ import org.posthouse.dav.DavRoute;
 import org.posthouse.delivery.Quotas;
 import org.posthouse.delivery.engines.ContentScanners;
 import org.posthouse.dns.MailDns;
+import org.posthouse.feature.EraseStep;
 import org.posthouse.feature.Feature;
 import org.posthouse.feature.LocalNode;
+import org.posthouse.feature.MailNotes;
 import org.posthouse.feature.ServiceContext;
 import org.posthouse.frontend.OwnerRelay;
 import org.posthouse.http.WebAccess;
@@ -40,6 +43,7 @@ import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.contacts.JmapContacts;
 import org.posthouse.jmap.push.PushGateway;
 import org.posthouse.jmap.push.Pusher;
+import org.posthouse.jmap.sending.SendingErasure;
 import org.posthouse.jmap.server.JmapMethods;
 import org.posthouse.jmap.server.Writing;
 import org.posthouse.jmap.snooze.SnoozeTimer;
@@ -157,6 +161,16 @@ public final class WebType implements Feature, ResourceType<ServiceContext> {
                 EmailIndexes.SHARED,
                 AccountServer.RecordBlobs.NONE);
         return new Parts(accounts, sending.of(virtualServer), directory);
+    }
+
+    @Override
+    public List<EraseStep> eraseSteps() {
+        return new SendingErasure(node.clock().stamps()).steps();
+    }
+
+    @Override
+    public List<MailNotes<?>> mailNotes() {
+        return List.of(new MailNotes<>(Journal.CALLS, true, (_, memo) -> Journal.secondsOf(memo)));
     }
 
     @Override

@@ -118,6 +118,13 @@ public final class FormerPlaces {
         return writes.isEmpty() ? List.of() : List.of(new RegistryUpdated(writes, ""));
     }
 
+    /// Returns the removal of what other removed users had with a user who is gone for good.
+    public static List<Write> naming(Registry registry, String storedAs) {
+        return SUBJECTS.keys(registry.table(TABLE), USER + storedAs).stream()
+                .map(key -> Write.remove(TABLE, key))
+                .toList();
+    }
+
     /// Returns the event that leaves a grant with its other party, if that is removed too.
     static Optional<Event> passedOn(DirectoryImage directory, User user, Place place) {
         Optional<Kind> mirror = mirror(place.kind);

@@ -292,6 +292,9 @@ public sealed interface Command {
     /// @param failure why that cannot be; `""` if it is done
     record ReportSettled(String storeName, String failure) implements Internal {}
 
+    /// Takes an erased person, whose account is gone, out of the history and of what is noted of others.
+    record ForgetPerson(String address, String storeName) implements Internal {}
+
     /// Replaces a user's password.
     record SetPassword(String address, String passwordHash) implements OfDirectory {}
 
@@ -347,7 +350,7 @@ public sealed interface Command {
         return switch (this) {
             case Tick _, CreateCluster _, NoteCertificates _ -> Origin.NOBODY;
             case RejoinNode _, ReportLost _, GiveUpMove _, ReportUnable _, ReportPutAside _ -> Origin.NODE;
-            case DeclareTypes _, ReportSettled _, NoteValidation _ -> Origin.NODE;
+            case DeclareTypes _, ReportSettled _, ForgetPerson _, NoteValidation _ -> Origin.NODE;
             case Move _, MoveReplica _, CreateGroup _, DeleteGroup _, SetGroupWanted _ -> Origin.PLACING_OPERATOR;
             case AddPossibleOwner _, RemovePossibleOwner _, SetNodeDuty _, AddNode _ -> Origin.PLACING_OPERATOR;
             case EvictNode _, WriteOffNode _ -> Origin.PLACING_OPERATOR;

@@ -36,6 +36,7 @@ public sealed interface Event {
                     AcmeChanged,
                     AddressingEvent,
                     GroupRecovered,
+                    HistoryErased,
                     MailFlowEvent,
                     MailPropertySet,
                     NodeAddressChanged,
@@ -412,7 +413,7 @@ public sealed interface Event {
             case StateChanged _, GroupDeleted _, GroupRenamed _, GroupWanted _, GroupPolicySet _ -> List.of();
             case FailoverCounted _, FailoversForgotten _, OfDisk _, OfDirectory _, OfFrontEnd _ -> List.of();
             case AccessEvent _, AcmeChanged _, AddressingEvent _, MailFlowEvent _, MailPropertySet _ -> List.of();
-            case NodeAddressChanged _, TenantEvent _ -> List.of();
+            case HistoryErased _, NodeAddressChanged _, TenantEvent _ -> List.of();
             case ProviderEvent _, PublicAddressEvent _, RegistryUpdated _, ScanEvent _, SiteSet _ -> List.of();
             case RestoreEvent.SettingsRestored _, RestoreEvent.DirectoryRestored _, GroupRecovered _ -> List.of();
         };

@@ -33,7 +33,7 @@ public final class NamedChanges {
             case Command.Request c -> new Command.Request(c.id(), named(image, c.command()));
             case Command.RejoinNode _, Command.ReportPutAside _, Command.ReportSettled _ -> command;
             case Command.DeclareTypes _, Command.NoteCertificates _, Command.NoteValidation _ -> command;
-            case Command.CreateCluster _ -> command;
+            case Command.CreateCluster _, Command.ForgetPerson _ -> command;
             // Where nodes give these, they name no virtual server.
             case AccessCommand _, AcmeCommand _, AddressingCommand _, MailFlowCommand _ -> command;
             case ReportAddress _, TenantCommand _ -> command;
@@ -139,7 +139,7 @@ public final class NamedChanges {
             case Event.TypesDeclared _, Event.FeatureLevelRaised _, Event.Answered _ -> event;
             case Event.DomainAdded _, Event.DomainRemoved _, Event.UserRemoved _, Event.RemovedGone _ -> event;
             case Event.AliasPut _, Event.AliasRemoved _, Event.DomainSet _ -> event;
-            case Event.ClusterPropertySet _, Event.Validated _ -> event;
+            case Event.ClusterPropertySet _, Event.Validated _, HistoryErased _ -> event;
             case Event.OfFrontEnd _, AccessEvent _, AcmeChanged _, AddressingEvent _, MailFlowEvent _ -> event;
             case MailPropertySet _, NodeAddressChanged _, SiteSet _, PublicAddressEvent _ -> event;
             case RegistryUpdated e -> new RegistryUpdated(renamed(e.writes(), by), e.text());

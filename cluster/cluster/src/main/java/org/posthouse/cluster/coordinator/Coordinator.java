@@ -138,6 +138,7 @@ public final class Coordinator {
             case Command.AddUsers c -> DirectoryDecisions.addUsers(image, c);
             case Command.RemoveUser c -> RemovedUsers.remove(image, c, now);
             case Command.RestoreUser c -> RemovedUsers.restore(image, c);
+            case Command.ForgetPerson c -> RemovedUsers.forget(image, c);
             case Command.ReportSettled c -> RemovedUsers.settled(image, c);
             case Command.SetPassword c -> DirectoryDecisions.setPassword(image, c);
             case Command.SetEnabled c -> DirectoryDecisions.setEnabled(image, c);

@@ -4,7 +4,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.posthouse.cluster.Capability;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.MailMove;
+import org.posthouse.cluster.MailSettings;
 import org.posthouse.cluster.accounts.AddressingDecisions;
 import org.posthouse.cluster.accounts.DirectoryDecisions;
 import org.posthouse.cluster.accounts.FormerPlaces;
@@ -13,7 +16,11 @@ import org.posthouse.cluster.accounts.UserReturn;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
+import org.posthouse.cluster.change.HistoryErased;
+import org.posthouse.cluster.change.RegistryUpdated;
+import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.moves.MailMoves;
 import org.posthouse.cluster.tables.LegalHolds;
 import org.posthouse.cluster.tables.TableCleanup;
 import org.posthouse.cluster.tables.TableKind.Removal;
@@ -93,7 +100,9 @@ final class RemovedUsers {
             case DELETE ->
                 Decision.decided(
                         new Event.RemovedPut(new DirectoryImage.Removed(user, removed.at(), now, true, "")),
-                        "the mail is deleted now");
+                        "the mail cannot be restored, and leaves all files within "
+                                + image.settings().get(MailSettings.ERASURE_DAYS) + " days; 'posthouse erase person "
+                                + user.address() + "' does that now");
             case HAND_OVER -> handOver(image, removed, DirectoryDecisions.canonical(command.heir()), now);
         };
     }
@@ -152,6 +161,19 @@ final class RemovedUsers {
                                 new DirectoryImage.Removed(removed.user(), removed.at(), 0, false, ""),
                                 "the mail of " + removed.user().address() + " is kept: " + command.failure()),
                         "it is kept");
+    }
+
+    static Decision forget(ClusterImage image, Command.ForgetPerson command) {
+        if (!image.has(Capability.ERASURE)) {
+            return Decision.refused("this needs 'posthouse upgrade --finish' first");
+        }
+        List<Write> writes = new ArrayList<>(FormerPlaces.naming(image.registry(), command.storeName()));
+        MailMoves.find(image, command.storeName())
+                .filter(move -> move.phase().ended())
+                .ifPresent(move -> writes.add(Write.remove(MailMove.TABLE, move.key())));
+        return new Decision(
+                List.of(new RegistryUpdated(writes, ""), new HistoryErased(command.address())),
+                Reply.done("forgotten"));
     }
 
     private static List<Event> gone(ClusterImage image, DirectoryImage.Removed removed) {

@@ -17,6 +17,7 @@ import org.posthouse.sieve.HeaderEdit;
 record RuleDecision(
         List<Copy> copies, List<Forward> forwards, List<Notice> notices, Map<String, Long> duplicates, String dropped) {
     static final int CHARS_MAX = 1 << 20;
+    static final long KEPT_SECONDS = 86_400;
 
     static final RecordKind<ExpiringRecords.Timed<RuleDecision>> KIND = ExpiringRecords.kind(
                     "sieve-decision/", RuleDecision.class, RecordLifetime.TRANSIENT)

@@ -37,7 +37,6 @@ import org.posthouse.sieve.SieveMessage;
 /// more than the delivery's own log entry, and then commits. A retry replays what is recorded.
 final class RuleDelivery {
     /// Longer than the store remembers a delivery id.
-    private static final long DECISION_SECONDS = 86_400;
 
     private static final int RECIPIENTS_AT_ONCE = 8;
     private static final String TOO_LARGE = "the actions are too large together";
@@ -217,7 +216,9 @@ final class RuleDelivery {
             return;
         }
         try {
-            each.decision = each.recipient.records(RuleDecision.KIND).putIfAbsent(key, each.decision, DECISION_SECONDS);
+            each.decision = each.recipient
+                    .records(RuleDecision.KIND)
+                    .putIfAbsent(key, each.decision, RuleDecision.KEPT_SECONDS);
             each.recorded = true;
         } catch (StoreException e) {
             e.rethrowUnless(StoreException.Kind.LIMIT);

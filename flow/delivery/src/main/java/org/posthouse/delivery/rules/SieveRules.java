@@ -17,6 +17,7 @@ import org.posthouse.delivery.DeliveryStep;
 import org.posthouse.delivery.IncomingMail;
 import org.posthouse.delivery.Outgoing;
 import org.posthouse.feature.LocalNode;
+import org.posthouse.feature.MailNotes;
 import org.posthouse.mailstore.service.MailStore;
 import org.posthouse.sharing.ClusterStores;
 
@@ -37,6 +38,13 @@ public final class SieveRules implements DeliveryFeature, DeliveryStep {
                 () -> addresses,
                 node.clock().stamps().withZone(ZoneId.systemDefault()),
                 stores::view);
+    }
+
+    @Override
+    public List<MailNotes<?>> mailNotes() {
+        return List.of(
+                new MailNotes<>(RuleDecision.KIND, true, (_, decided) -> decided.until() - RuleDecision.KEPT_SECONDS),
+                new MailNotes<>(ScriptError.KIND, true, (_, error) -> error.seconds()));
     }
 
     /// @param clock in the zone of date tests

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.delivery.Decisions;
 import org.posthouse.delivery.DeliveryHead;
+import org.posthouse.feature.MailNotes;
 import org.posthouse.mailstore.RecordCodec;
 import org.posthouse.mailstore.RecordLifetime;
 import org.posthouse.mailstore.records.RecordKind;
@@ -27,6 +28,9 @@ public final class ScanDecisions {
             "scan-decisions",
             new RecordCodec<>(ScanDecisions::encode, ScanDecisions::decode),
             RecordLifetime.TRANSIENT);
+    public static final MailNotes<Decided> NOTES =
+            new MailNotes<>(KIND, false, (key, _) -> HexFormat.fromHexDigitsToLong(key, 0, 16));
+
     private static final Duration KEPT = Duration.ofDays(1);
     private static final int EXPIRED_MAX = 8;
     private static final String EDIT = "edit\t";

@@ -140,10 +140,7 @@ public record Lessons(MailStore store) {
     /// Removes lessons up to a time, and the oldest beyond the limits. Each class has its own limits, so that a flood
     /// of spam does not displace the few good messages.
     public void expire(Instant until) {
-        List<MessageRow> rows = mailbox()
-                .map(mailbox -> store.messages(
-                        mailbox.id(), UidSet.range(1, store.status(mailbox.id()).uidNext())))
-                .orElse(List.of());
+        List<MessageRow> rows = rows();
         List<MessageRow> expired = new ArrayList<>();
         for (List<MessageRow> oneClass : rows.stream()
                 .collect(Collectors.partitioningBy(row -> isSpam(row.flags())))
@@ -159,6 +156,29 @@ public record Lessons(MailStore store) {
                 }
             }
         }
+        forget(expired);
+    }
+
+    /// Removes the lessons up to a time whose message is finally deleted: nothing else has their body any more.
+    ///
+    /// @return how many
+    public long removeOrphans(Instant until) {
+        List<MessageRow> orphans = rows().stream()
+                .filter(row -> row.savedSeconds() <= until.getEpochSecond())
+                .filter(row -> store.bodies().references(row.bodyId()) <= 1)
+                .toList();
+        forget(orphans);
+        return orphans.size();
+    }
+
+    private List<MessageRow> rows() {
+        return mailbox()
+                .map(mailbox -> store.messages(
+                        mailbox.id(), UidSet.range(1, store.status(mailbox.id()).uidNext())))
+                .orElse(List.of());
+    }
+
+    private void forget(List<MessageRow> expired) {
         for (List<MessageRow> some :
                 expired.stream().gather(Gatherers.windowFixed(Records.PAGE)).toList()) {
             BY_BODY.in(store, Mailbox.LESSONS).remove(some.stream().map(row -> key(row, isSpam(row.flags()))));

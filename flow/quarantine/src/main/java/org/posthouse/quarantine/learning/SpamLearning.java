@@ -1,6 +1,7 @@
 package org.posthouse.quarantine.learning;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.MailSettings;
 import org.posthouse.cluster.Scanning;
+import org.posthouse.feature.EraseStep;
 import org.posthouse.feature.Feature;
 import org.posthouse.feature.LocalNode;
 import org.posthouse.jobs.JobRunner;
@@ -72,6 +74,11 @@ public final class SpamLearning implements Feature {
     }
 
     @Override
+    public List<EraseStep> eraseSteps() {
+        return List.of(new EraseStep("spam lessons", scope -> new Lessons(scope.store()).removeOrphans(Instant.MAX)));
+    }
+
+    @Override
     public List<Offer> calls() {
         return Stream.concat(lessons.offers().stream(), Stream.of(STATUS.answeredBy((_, _) -> status())))
                 .toList();
@@ -91,8 +98,12 @@ public final class SpamLearning implements Feature {
 
     private Duration expire(MailStore store) {
         int days = node.image().settings().get(MailSettings.SCAN_LESSON_DAYS);
+        // A node that is away for less than this still learns from mail that is deleted at once.
+        Duration orphaned = Duration.ofDays(node.image().settings().get(MailSettings.ERASURE_DAYS))
+                .dividedBy(3);
         try {
             new Lessons(store).expire(node.clock().earliest().minus(Duration.ofDays(days)));
+            long _ = new Lessons(store).removeOrphans(node.clock().earliest().minus(orphaned));
         } catch (StoreException e) {
             e.rethrowUnless(StoreException.Kind.NOT_OPEN, StoreException.Kind.UNKNOWN);
         }

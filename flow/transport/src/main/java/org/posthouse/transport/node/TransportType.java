@@ -10,6 +10,7 @@ import org.posthouse.cluster.ResourceTypeFacts;
 import org.posthouse.cluster.Setting;
 import org.posthouse.delivery.AddressBook;
 import org.posthouse.directory.Redirects;
+import org.posthouse.feature.EraseStep;
 import org.posthouse.feature.Feature;
 import org.posthouse.feature.LocalNode;
 import org.posthouse.feature.OwnerCalls;
@@ -19,6 +20,7 @@ import org.posthouse.mailstore.StoreException;
 import org.posthouse.transport.Dialer;
 import org.posthouse.transport.DigestReplies;
 import org.posthouse.transport.DirectMail;
+import org.posthouse.transport.QueueErasure;
 import org.posthouse.transport.Transport;
 import org.posthouse.transport.TransportRuntime;
 import org.posthouse.transport.Ways;
@@ -83,6 +85,11 @@ public final class TransportType implements Feature, ResourceType<ServiceContext
     @Override
     public List<ResourceType<ServiceContext>> resourceTypes() {
         return List.of(this);
+    }
+
+    @Override
+    public List<EraseStep> eraseSteps() {
+        return List.of(QueueErasure.STEP);
     }
 
     @Override

@@ -127,6 +127,13 @@ public record ErasureReceipt(
                         : new Remains("mail and events that others have", 0, "they are theirs; see 'erase mail'"));
         ZonedDateTime end = Instant.ofEpochSecond(Math.max(heading.seconds(), erasure.finishedSeconds()))
                 .atZone(ZoneOffset.UTC);
+        all.add(
+                heading.person().isEmpty()
+                        ? new Remains(
+                                "files uploaded for drafts",
+                                end.plusDays(1).toEpochSecond(),
+                                "they are not tied to a message")
+                        : new Remains("the address", 0, "this receipt has it, and so have the stores' counters"));
         ErasedPacks.remainders(image, end.toInstant())
                 .forEach(left -> all.add(new Remains(
                         left.what(), left.until().map(Instant::getEpochSecond).orElse(0L), left.why())));

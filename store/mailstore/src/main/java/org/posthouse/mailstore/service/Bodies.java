@@ -76,6 +76,12 @@ public class Bodies {
         return StoredBody.find(source, bodyId);
     }
 
+    /// How many messages have that body, with deleted and queued ones.
+    public long references(long bodyId) {
+        byte[] row = source.read(index -> index.get(Keys.body(bodyId)));
+        return row == null ? 0 : Rows.BodyRow.decode(row).references();
+    }
+
     /// While this stays the same, an id always means the same bytes. It changes with the generation of epochs, and when
     /// the replica is refilled. Contains no blank.
     public String lineage() {
