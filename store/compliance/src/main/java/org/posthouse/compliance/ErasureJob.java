@@ -129,7 +129,9 @@ record ErasureJob(ComplianceJobs jobs, Erasures erasures, Supplier<List<Feature>
         jobs.removals.forgetConditions();
         leftovers.dropDeleted();
         Map<String, Long> counts = runSteps(scope);
-        counts.put("unfinished deliveries", leftovers.dropStaged(scope));
+        counts.put(
+                "unfinished deliveries",
+                leftovers.dropStaged(scope, server().node().background()));
         counts.merge("notes on mail", new NoteSweep(server(), features).erase(scope), Long::sum);
         if (scope.person().filter(scope::covers).isPresent()) {
             leftovers.forget(scope.person().get());

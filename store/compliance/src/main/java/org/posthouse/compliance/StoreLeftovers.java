@@ -6,12 +6,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.posthouse.feature.EraseStep;
+import org.posthouse.jobs.Background;
 import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.MemoTables;
@@ -29,6 +29,8 @@ record StoreLeftovers(MailStore store) {
     /// An owner without an address, who takes staged bodies and is dropped with them.
     private static final String SINK = "erased";
 
+    private static final Duration IDLE = Duration.ofSeconds(2);
+
     /// Keeps all deleted mail but that of users who are gone.
     private static final Retention FOREVER = new Retention(Duration.ofDays(365_000), Long.MAX_VALUE, 0);
 
@@ -44,32 +46,45 @@ record StoreLeftovers(MailStore store) {
         return store.source().read(index -> FOREVER.due(index, 0));
     }
 
-    /// Drops the large messages that were received and never stored, such as refused ones. Nobody owns them.
-    long dropStaged(EraseStep.Scope scope) throws IOException {
-        List<Map.Entry<Long, Rows.StagedRow>> staged = store.source()
-                .read(index -> index.list(
-                        new byte[] {Keys.STAGED},
-                        (key, value) -> Map.entry(Keys.bodyOf(key), Rows.StagedRow.decode(value))));
+    /// Drops the large messages that were received and never stored, such as refused ones. Nobody owns them. One that
+    /// is
+    /// still arriving is left alone.
+    long dropStaged(EraseStep.Scope scope, Background background) throws IOException {
+        List<Staged> quoting =
+                staged().stream().filter(each -> quotes(scope, each)).toList();
+        if (!quoting.isEmpty()) {
+            background.pause(IDLE);
+        }
         long count = 0;
-        for (var each : staged) {
-            Rows.StagedRow row = each.getValue();
-            var body = new NewBody.Staged(each.getKey(), row.length(), row.crc32c());
-            var message = new Action.NewMessage(body, Flags.NONE, new Action.Stamp(0, 0));
-            try {
-                if (scope.quotes(row.bodyId())) {
-                    var messages = List.of(new Action.ImportMessage(0, "", message));
-                    execute(new Action.Import(
-                            SINK, Action.ImportFolder.named("INBOX"), List.of(), messages, new TreeMap<>()));
-                    count++;
-                }
-            } catch (StoreException e) {
-                e.rethrowUnless(StoreException.Kind.GONE); // It was stored meanwhile.
-            }
+        for (Staged each : staged().stream().filter(quoting::contains).toList()) {
+            var message = new Action.NewMessage(each.body, Flags.NONE, new Action.Stamp(0, 0));
+            var messages = List.of(new Action.ImportMessage(0, "", message));
+            execute(new Action.Import(SINK, Action.ImportFolder.named("INBOX"), List.of(), messages, new TreeMap<>()));
+            count++;
         }
         if (store.users().usageUnder(SINK).messages() > 0) {
             execute(new Action.DropUser(SINK));
         }
         return count;
+    }
+
+    private record Staged(NewBody.Staged body, long bodyId) {}
+
+    private List<Staged> staged() {
+        return store.source()
+                .read(index -> index.list(new byte[] {Keys.STAGED}, (key, value) -> {
+                    Rows.StagedRow row = Rows.StagedRow.decode(value);
+                    return new Staged(new NewBody.Staged(Keys.bodyOf(key), row.length(), row.crc32c()), row.bodyId());
+                }));
+    }
+
+    private static boolean quotes(EraseStep.Scope scope, Staged staged) {
+        try {
+            return scope.quotes(staged.bodyId);
+        } catch (StoreException e) {
+            e.rethrowUnless(StoreException.Kind.GONE, StoreException.Kind.CORRUPT);
+            return false;
+        }
     }
 
     /// Removes a user's records from the tables that a virtual server keeps by stored name.

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 import org.posthouse.admin.syslog.SyslogReceiver;
 import org.posthouse.backup.ErasedPacks;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.GroupState;
 import org.posthouse.cluster.MailSettings;
 import org.posthouse.compliance.Erasure;
 import org.posthouse.compliance.Erasure.Phase;
@@ -41,6 +43,8 @@ public record ErasureReceipt(
         List<Remains> remains)
         implements EraseOperations.Outcome {
     private static final String NO_ANSWER = "it has not answered, and wipes its files when it is back";
+
+    private static final Set<GroupState> ONLINE = Set.of(GroupState.ONLINE, GroupState.PARTIALLY_ONLINE);
 
     public record Erased(String what, long count) {}
 
@@ -89,7 +93,7 @@ public record ErasureReceipt(
         return image.virtualServers().entrySet().stream()
                 .filter(server -> erasure.awaits(server.getKey()))
                 .flatMap(server -> Stream.of(
-                                server.getValue().opened().isEmpty()
+                                !ONLINE.contains(server.getValue().state())
                                         ? "it is not online"
                                         : erasure.part(server.getKey()).waitsFor())
                         .filter(why -> !why.isEmpty())
@@ -181,7 +185,10 @@ public record ErasureReceipt(
         if (!nodes.isEmpty()) {
             TextTable counts = new TextTable("ERASED", "COUNT");
             erased.forEach(each -> counts.row(each.what, each.count));
-            lines.add("\n" + (erased.isEmpty() ? "No mail was found.\n" : counts));
+            lines.add("\n"
+                    + (!erased.isEmpty()
+                            ? counts
+                            : state.equals("removing") ? "Nothing is counted yet.\n" : "No mail was found.\n"));
             TextTable files = new TextTable("NODE", "WIPED", "FILES OF");
             nodes.forEach(each -> files.row(
                     each.node,

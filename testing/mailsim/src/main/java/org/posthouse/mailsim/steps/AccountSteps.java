@@ -100,7 +100,7 @@ final class AccountSteps {
         }
     }
 
-    private static void leaveGroups(SimScene scene, Persona user) {
+    static void leaveGroups(SimScene scene, Persona user) {
         if (scene.model.groups.isEmpty()) {
             return;
         }

@@ -67,7 +67,9 @@ public final class StepCatalog {
             6000L,
             List.of(StateSteps.ALL),
             7000L,
-            List.of(PhoneMeetingSteps.ALL)));
+            List.of(PhoneMeetingSteps.ALL),
+            8000L,
+            List.of(ErasureSteps.ALL)));
 
     public static final List<StepKind> ALL = of(Long.MAX_VALUE);
 
