@@ -9,13 +9,14 @@ import com.fasterxml.jackson.databind.cfg.MutableConfigOverride;
 import com.fasterxml.jackson.databind.deser.std.StdDelegatingDeserializer;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.databind.util.StdConverter;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/// The shared JSON mappers, one for each purpose. Do not reconfigure them.
+/// The shared JSON mappers, one for each purpose. Do not reconfigure them. An instant is in ISO 8601.
 public final class JsonMappers {
     /// The mapper for calls, stored records and trees. It ignores unknown fields, which a later release may have added.
     public static final JsonMapper DATA =
@@ -38,14 +39,12 @@ public final class JsonMappers {
             .build();
 
     /// The mapper for requests that name only what they need. It rejects unknown fields. A missing string, list or map
-    /// is empty, a constant may be in any case, and an instant is in ISO 8601.
+    /// is empty, and a constant may be in any case.
     public static final JsonMapper SPARSE = builder()
             .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
             .withConfigOverride(String.class, JsonMappers::emptyIfMissing)
             .withConfigOverride(List.class, JsonMappers::emptyIfMissing)
             .withConfigOverride(Map.class, JsonMappers::emptyIfMissing)
-            .addModule(new SimpleModule()
-                    .addDeserializer(Instant.class, new StdDelegatingDeserializer<>(new IsoInstants())))
             .build();
 
     private static final class IsoInstants extends StdConverter<String, Instant> {
@@ -62,6 +61,10 @@ public final class JsonMappers {
     private JsonMappers() {}
 
     private static JsonMapper.Builder builder() {
-        return JsonMapper.builder().addModule(new Jdk8Module());
+        return JsonMapper.builder()
+                .addModule(new Jdk8Module())
+                .addModule(new SimpleModule()
+                        .addSerializer(Instant.class, ToStringSerializer.instance)
+                        .addDeserializer(Instant.class, new StdDelegatingDeserializer<>(new IsoInstants())));
     }
 }
