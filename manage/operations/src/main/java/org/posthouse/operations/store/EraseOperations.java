@@ -51,7 +51,7 @@ public final class EraseOperations {
     /// In polls, of which there are four a second. The first outlasts a failover.
     private static final int ABSENT_POLLS_MAX = 60;
 
-    private static final int UNCHANGED_POLLS_MAX = 2400;
+    private static final int UNCHANGED_POLLS_MAX = 480;
 
     private EraseOperations() {}
 
