@@ -146,7 +146,7 @@ class ErasureTest extends WaysFixture {
         spread(dan, "rambutan");
         receive(ZED, "for the neighbour");
         assertThat(type("erase person " + dan)).contains("The user " + dan + " has 2 messages");
-        assertThat(type("events")).contains(dan);
+        assertThat(type("role grant " + dan + " help-desk --domain acme.example", "events")).contains(dan);
 
         JsonNode receipt = erase("person " + dan);
 
