@@ -140,19 +140,20 @@ class ErasureTest extends WaysFixture {
     }
 
     @Test
-    void aPersonLeavesOnlyTheAddressInTheReceiptAndACounter() throws IOException {
+    void aPersonLeavesOnlyTheAddressInTheReceipt() throws IOException {
         String dan = "dan@acme.example";
         type("user add " + dan + " --password " + PASSWORD);
         spread(dan, "rambutan");
         receive(ZED, "for the neighbour");
         assertThat(type("erase person " + dan)).contains("The user " + dan + " has 2 messages");
-        assertThat(type("role grant " + dan + " help-desk --domain acme.example", "events")).contains(dan);
+        assertThat(type("role grant " + dan + " help-desk --domain acme.example", "events"))
+                .contains(dan);
 
         JsonNode receipt = erase("person " + dan);
 
         assertThat(erased(receipt)).contains("1 accounts", "2 messages", "1 queued messages", "1 spam lessons");
         assertThat(placesOf("rambutan")).isEmpty();
-        assertThat(placesOf(dan)).containsExactly("J", "registry");
+        assertThat(placesOf(dan)).containsExactly("registry");
         assertThat(staged()).isZero();
         assertThat(inbox(ZED)).isOne();
         assertThat(type("erase person " + dan)).startsWith("No account");

@@ -15,6 +15,7 @@ import org.posthouse.jobs.Background;
 import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.MemoTables;
+import org.posthouse.mailstore.RecordLifetime;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.actions.Action;
 import org.posthouse.mailstore.actions.NewBody;
@@ -90,13 +91,11 @@ record StoreLeftovers(MailStore store) {
     /// Removes a user's records from the tables that a virtual server keeps by stored name.
     void forget(String storedAs) {
         for (String table : serverTables()) {
-            Stream.concat(
-                            store.memos().get(table, storedAs).map(_ -> storedAs).stream(),
-                            store
-                                    .memos()
-                                    .read(table, storedAs + " ", storedAs + " ", Integer.MAX_VALUE)
-                                    .keySet()
-                                    .stream())
+            Stream.of(RecordLifetime.values())
+                    .map(lifetime -> lifetime.marker + storedAs)
+                    .flatMap(key -> Stream.concat(
+                            store.memos().get(table, key).map(_ -> key).stream(),
+                            store.memos().read(table, key + " ", key + " ", Integer.MAX_VALUE).keySet().stream()))
                     .gather(Gatherers.windowFixed(Records.PAGE))
                     .forEach(keys -> {
                         SortedMap<String, String> removed = new TreeMap<>();

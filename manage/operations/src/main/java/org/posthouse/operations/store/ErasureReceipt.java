@@ -137,7 +137,7 @@ public record ErasureReceipt(
                                 "files uploaded for drafts",
                                 end.plusDays(1).toEpochSecond(),
                                 "they are not tied to a message")
-                        : new Remains("the address", 0, "this receipt has it, and so have the stores' counters"));
+                        : new Remains("the address", 0, "this receipt has it, and so does the mark of a former move"));
         ErasedPacks.remainders(image, end.toInstant())
                 .forEach(left -> all.add(new Remains(
                         left.what(), left.until().map(Instant::getEpochSecond).orElse(0L), left.why())));
