@@ -41,6 +41,7 @@ import org.posthouse.smtp.SmtpServer;
 import org.posthouse.wire.Duplex;
 import org.posthouse.wire.Listener;
 import org.posthouse.wire.ServiceGate;
+import org.posthouse.wire.tls.TlsProfile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -71,6 +72,7 @@ public final class FrontEnd implements AutoCloseable {
     private final NewsServer news;
     private final ManageSieveServer sieve;
     private final OfferedPorts offered;
+    private final KnownTlsProfile tlsProfile;
     private final Doors doors;
     private final HttpsPort https;
     private final HttpRelay http;
@@ -83,8 +85,10 @@ public final class FrontEnd implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile Map<String, String> justTold = Map.of(); // empty after a heartbeat that was left out
 
-    private FrontEnd(FrontEndSettings settings, PeerIdentity identity, List<WebProtocol> protocols) throws IOException {
+    private FrontEnd(FrontEndSettings settings, PeerIdentity identity, List<WebProtocol> protocols, Path folder)
+            throws IOException {
         this.settings = settings;
+        this.tlsProfile = new KnownTlsProfile(folder);
         services.register(Tunnel.KIND, LinkServices::nodes, tunnels);
         this.links = new Links(identity, services, settings.links());
         this.routes = new Routes(links::link);
@@ -119,6 +123,7 @@ public final class FrontEnd implements AutoCloseable {
                 drain::take,
                 addresses::take,
                 offered,
+                tlsProfile,
                 this::learn,
                 success -> settings.imap().throttle().succeeded(success.address(), success.user()));
         this.smtp = new SmtpServer(
@@ -146,14 +151,16 @@ public final class FrontEnd implements AutoCloseable {
     ///
     /// @param identity the name must be `front-end:` and the settings' name
     /// @param protocols those that it brings to owners
+    /// @param folder where it keeps the TLS profile
     /// @throws IOException if a port cannot be bound or the spool folder not be made; nothing is left running then
-    public static FrontEnd start(FrontEndSettings settings, PeerIdentity identity, List<WebProtocol> protocols)
+    public static FrontEnd start(
+            FrontEndSettings settings, PeerIdentity identity, List<WebProtocol> protocols, Path folder)
             throws IOException {
         if (!identity.name().equals("front-end:" + settings.name())) {
             throw new IOException("the certificate in " + identity.folder() + " is that of " + identity.name()
                     + ", not of front-end:" + settings.name());
         }
-        FrontEnd frontEnd = new FrontEnd(settings, identity, protocols);
+        FrontEnd frontEnd = new FrontEnd(settings, identity, protocols, folder);
         try {
             frontEnd.doors.open();
             frontEnd.https.open();
@@ -229,11 +236,16 @@ public final class FrontEnd implements AutoCloseable {
     }
 
     private Listener listen(Port port, InetSocketAddress address) throws IOException {
+        TlsProfile.Use use = switch (port) {
+            case SMTP -> TlsProfile.Use.SERVERS;
+            case SUBMISSION, SUBMISSIONS -> TlsProfile.Use.SUBMISSION;
+            case IMAP, IMAPS, POP3, POP3S, NNTP, NNTPS, SIEVE, HTTPS -> TlsProfile.Use.CLIENTS;
+        };
         Listener.Plan plan = new Listener.Plan(
                 settings.name() + " " + port.word(),
                 address,
                 settings.limits(),
-                Optional.of(settings.tls()),
+                Optional.of(settings.tls().following(tlsProfile::get).usedFor(use)),
                 port.implicitTls(),
                 ServiceGate.alwaysOpen(),
                 switch (port) {

@@ -18,6 +18,7 @@ import org.posthouse.cluster.offers.LoginOffer;
 import org.posthouse.cluster.offers.NewsOffer;
 import org.posthouse.cluster.offers.Pop3Offer;
 import org.posthouse.cluster.offers.SieveOffer;
+import org.posthouse.cluster.offers.TlsOffer;
 import org.posthouse.formats.LogText;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkListener;
@@ -55,6 +56,8 @@ final class RouteFeed implements LinkListener, AutoCloseable {
             "yes",
             LoginOffer.WORD,
             "yes",
+            TlsOffer.WORD,
+            "yes",
             LoginSuccess.WORD,
             "yes"));
 
@@ -67,6 +70,7 @@ final class RouteFeed implements LinkListener, AutoCloseable {
     private final Consumer<FrontEnds.Told> orders;
     private final Consumer<PublicAddresses.Told> addresses;
     private final OfferedPorts ports;
+    private final KnownTlsProfile tls;
     private final Consumer<LoginFailure> failures;
     private final Consumer<LoginSuccess> successes;
     private final KnownOffer offer = new KnownOffer();
@@ -86,6 +90,7 @@ final class RouteFeed implements LinkListener, AutoCloseable {
             Consumer<FrontEnds.Told> orders,
             Consumer<PublicAddresses.Told> addresses,
             OfferedPorts ports,
+            KnownTlsProfile tls,
             Consumer<LoginFailure> failures,
             Consumer<LoginSuccess> successes) {
         this.routes = routes;
@@ -94,6 +99,7 @@ final class RouteFeed implements LinkListener, AutoCloseable {
         this.orders = orders;
         this.addresses = addresses;
         this.ports = ports;
+        this.tls = tls;
         this.failures = failures;
         this.successes = successes;
     }
@@ -164,6 +170,7 @@ final class RouteFeed implements LinkListener, AutoCloseable {
                 case Pop3Offer.WORD -> ports.take(Pop3Offer.parse(line));
                 case NewsOffer.WORD -> ports.take(NewsOffer.parse(line));
                 case SieveOffer.WORD -> ports.take(SieveOffer.parse(line));
+                case TlsOffer.WORD -> tls.take(TlsOffer.parse(line));
                 case LoginFailure.WORD, LoginSuccess.WORD -> takeLogin(line);
                 default -> routes.take(Route.parse(line));
             }

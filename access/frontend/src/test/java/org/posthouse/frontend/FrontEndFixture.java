@@ -88,7 +88,8 @@ abstract class FrontEndFixture {
                         RemoteReception.Patience.DEFAULT,
                         Duration.ofMillis(100)),
                 identity("front-end:f1"),
-                List.of());
+                List.of(),
+                folder);
     }
 
     void startFrontEnd() throws IOException {

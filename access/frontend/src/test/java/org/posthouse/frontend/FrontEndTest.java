@@ -440,7 +440,8 @@ class FrontEndTest extends FrontEndFixture {
                                 SmtpOptions.of("mail.example.org", "example.org"),
                                 ImapSettings.of("f2", true)),
                         identity("front-end:f1"),
-                        List.of()))
+                        List.of(),
+                        folder))
                 .hasMessageContaining("is that of front-end:f1, not of front-end:f2");
     }
 

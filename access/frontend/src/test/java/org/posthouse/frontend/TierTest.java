@@ -52,7 +52,8 @@ class TierTest extends FrontEndFixture {
                         SmtpOptions.of("mail.example.org", "example.org"),
                         ImapSettings.of("f1", true)),
                 identity("front-end:f1"),
-                List.of());
+                List.of(),
+                folder);
     }
 
     @Test

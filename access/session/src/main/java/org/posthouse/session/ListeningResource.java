@@ -21,6 +21,7 @@ import org.posthouse.cluster.offers.ClientProtocol;
 import org.posthouse.feature.ServiceContext;
 import org.posthouse.wire.Listener;
 import org.posthouse.wire.ServiceGate;
+import org.posthouse.wire.tls.TlsProfile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,7 +49,8 @@ public abstract class ListeningResource implements ResourceType.Resource {
     private final SortedMap<String, Bound> moving = new TreeMap<>(); // guarded by this, by address and port
     private boolean online; // guarded by this
 
-    private record Door(int port, boolean implicitTls, Listener.Farewell farewell, Listener.Service service) {}
+    private record Door(
+            int port, boolean implicitTls, TlsProfile.Use use, Listener.Farewell farewell, Listener.Service service) {}
 
     private record Bound(Door door, Listener listener) {}
 
@@ -64,7 +66,8 @@ public abstract class ListeningResource implements ResourceType.Resource {
     /// Listens on the port that a property names, if it is set. A subclass calls this from its constructor.
     ///
     /// @throws IOException if the port cannot be bound; the ports bound before are released
-    protected final void listen(String property, Listener.Farewell farewell, Listener.Service service)
+    protected final void listen(
+            String property, TlsProfile.Use use, Listener.Farewell farewell, Listener.Service service)
             throws IOException {
         String port = properties.getOrDefault(property, "");
         if (port.isEmpty()) {
@@ -74,7 +77,7 @@ public abstract class ListeningResource implements ResourceType.Resource {
         if (number > ServicePorts.PORT_MAX) {
             throw new IOException(property + " is not a port: " + port);
         }
-        Door door = new Door(number, property.equals(ServicePorts.TLS_PORT), farewell, service);
+        Door door = new Door(number, property.equals(ServicePorts.TLS_PORT), use, farewell, service);
         doors.add(door);
         if (!addresses.get().isEmpty()) {
             return;
@@ -92,7 +95,7 @@ public abstract class ListeningResource implements ResourceType.Resource {
                 name,
                 new InetSocketAddress(InetAddress.getByName(address), door.port()),
                 access.limits(),
-                Optional.of(access.tls()),
+                Optional.of(access.tls().usedFor(door.use())),
                 door.implicitTls(),
                 gate,
                 door.farewell());

@@ -23,6 +23,7 @@ import org.posthouse.link.LinkServices;
 import org.posthouse.link.call.Offer;
 import org.posthouse.login.AppPasswordRequiredException;
 import org.posthouse.wire.Listener;
+import org.posthouse.wire.tls.TlsProfile;
 
 /// A protocol whose sessions front ends keep across a failover: its resource type, and the streams that bring clients.
 public abstract class SessionType implements Feature, ResourceType<ServiceContext> {
@@ -124,8 +125,8 @@ public abstract class SessionType implements Feature, ResourceType<ServiceContex
             this.login = login;
             server.requests(node.requests());
             server.crashes(node.crashes());
-            listen(ServicePorts.PORT, farewell, client -> server.serve(client, login));
-            listen(ServicePorts.TLS_PORT, farewell, client -> server.serve(client, login));
+            listen(ServicePorts.PORT, TlsProfile.Use.CLIENTS, farewell, client -> server.serve(client, login));
+            listen(ServicePorts.TLS_PORT, TlsProfile.Use.CLIENTS, farewell, client -> server.serve(client, login));
             opened.put(virtualServer, this);
         }
 

@@ -27,6 +27,7 @@ import org.posthouse.mailstore.service.MailStore;
 import org.posthouse.session.ClientAccess;
 import org.posthouse.session.ListeningResource;
 import org.posthouse.wire.Duplex;
+import org.posthouse.wire.tls.TlsProfile;
 
 /// The resource type `smtp`: receiving and submission.
 public final class SmtpType implements Feature, ResourceType<ServiceContext> {
@@ -151,8 +152,16 @@ public final class SmtpType implements Feature, ResourceType<ServiceContext> {
                     steps,
                     () -> context.get(CLIENT_REPEATS),
                     this::scanner);
-            listen(ServicePorts.PORT, SmtpServer::farewell, client -> serve(client, SmtpRole.RECEIVING));
-            listen(ServicePorts.SUBMISSION_PORT, SmtpServer::farewell, client -> serve(client, SmtpRole.SUBMISSION));
+            listen(
+                    ServicePorts.PORT,
+                    TlsProfile.Use.SERVERS,
+                    SmtpServer::farewell,
+                    client -> serve(client, SmtpRole.RECEIVING));
+            listen(
+                    ServicePorts.SUBMISSION_PORT,
+                    TlsProfile.Use.SUBMISSION,
+                    SmtpServer::farewell,
+                    client -> serve(client, SmtpRole.SUBMISSION));
         }
 
         SmtpOptions options() {

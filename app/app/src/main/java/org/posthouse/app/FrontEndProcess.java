@@ -127,7 +127,8 @@ public final class FrontEndProcess {
                                 imap)
                         .clients(access.listener(), access.through(), access.webProxies()),
                 identity,
-                WEB_PROTOCOLS);
+                WEB_PROTOCOLS,
+                setup.folder());
         running.complete(started);
 
         started.rememberNodesIn(setup.folder().resolve(FrontEndSetup.KNOWN_NODES));

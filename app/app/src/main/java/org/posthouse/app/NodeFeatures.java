@@ -22,6 +22,7 @@ import org.posthouse.agent.NodeAgent;
 import org.posthouse.agent.validation.NodeTest;
 import org.posthouse.backup.BackupFeature;
 import org.posthouse.certificates.NodeCertificates;
+import org.posthouse.cluster.MailSettings;
 import org.posthouse.compliance.ComplianceFeature;
 import org.posthouse.compliance.wipe.WipeFeature;
 import org.posthouse.delivery.AddressBook;
@@ -115,6 +116,7 @@ import org.posthouse.undo.UndoFeature;
 import org.posthouse.web.OwnerService;
 import org.posthouse.webmail.Webmail;
 import org.posthouse.wire.tls.TlsIdentity;
+import org.posthouse.wire.tls.TlsProfile;
 
 /// Lists the features of a node, in the order in which they start. A new feature is one line here.
 final class NodeFeatures {
@@ -164,7 +166,8 @@ final class NodeFeatures {
         this.listen = listen;
         this.features = new Features(node);
         this.access = AccessFile.ofNode(setup.folder());
-        this.shown = TlsIdentity.in(setup.tls());
+        this.shown = TlsIdentity.in(setup.tls())
+                .following(() -> TlsProfile.of(node.image().settings().get(MailSettings.TLS_PROFILE)));
         addBasics();
         addPeople();
         addMailFlow();

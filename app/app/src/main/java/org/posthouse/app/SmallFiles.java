@@ -14,6 +14,7 @@ import org.posthouse.feature.secrets.Keyring;
 import org.posthouse.files.damage.DamageLog;
 import org.posthouse.files.damage.GuardedFile;
 import org.posthouse.frontend.KnownNodes;
+import org.posthouse.frontend.KnownTlsProfile;
 import org.posthouse.jobs.Background;
 import org.posthouse.jobs.Tick;
 import org.posthouse.link.Authority;
@@ -67,6 +68,7 @@ final class SmallFiles {
         List<GuardedFile> all = new ArrayList<>(tls(frontEnd.tls()));
         all.add(AccessFile.guarded(frontEnd.folder()));
         all.add(KnownNodes.guarded(frontEnd.folder().resolve(FrontEndSetup.KNOWN_NODES)));
+        all.add(KnownTlsProfile.guarded(frontEnd.folder()));
         all.add(machine.settings(MachineService.FRONT_END));
         return new SmallFiles(frontEnd.folder(), machine.dir(), () -> all);
     }

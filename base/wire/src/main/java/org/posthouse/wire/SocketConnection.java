@@ -13,9 +13,11 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.posthouse.budget.Turnstile;
 import org.posthouse.wire.tls.TlsIdentity;
+import org.posthouse.wire.tls.TlsProfile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -126,10 +128,11 @@ final class SocketConnection {
     }
 
     SSLSocket handshake() throws IOException {
+        TlsIdentity identity = tls.orElseThrow();
+        TlsProfile profile = identity.profile();
         busy();
         int timeoutBefore = socket.getSoTimeout();
         try {
-            TlsIdentity identity = tls.orElseThrow();
             TlsIdentity.Shown shown = identity.shown();
             SSLSocket upgraded = (SSLSocket) shown.context()
                     .getSocketFactory()
@@ -139,8 +142,8 @@ final class SocketConnection {
                             remote.getPort(),
                             true);
             upgraded.setUseClientMode(false);
-            upgraded.setEnabledProtocols(identity.protocols());
             upgraded.setEnabledCipherSuites(CipherSpeed.fastestFirst(upgraded.getEnabledCipherSuites()));
+            upgraded.setSSLParameters(profile.applyTo(upgraded.getSSLParameters(), identity.use()));
             layered = upgraded;
             socket.setSoTimeout((int) Math.max(1, writeDeadline.toMillis()));
             shakingHands = true;
@@ -149,6 +152,15 @@ final class SocketConnection {
             socket.setSoTimeout(timeoutBefore);
             return upgraded;
         } catch (IOException e) {
+            if (e instanceof SSLException failure) {
+                profile.advice(failure, identity.use())
+                        .ifPresent(advice -> LOG.info(
+                                "{}: TLS handshake on port {} failed: {}; {}",
+                                remote,
+                                socket.getLocalPort(),
+                                e.getMessage(),
+                                advice));
+            }
             close();
             throw e;
         } finally {

@@ -318,6 +318,15 @@ public final class MailSettings {
     public static final Setting<Boolean> HIDE_CLIENT_ADDRESS =
             add("hide-client-address", "on", ON_OFF, "Whether Received omits the IP address and HELO name of users.");
 
+    /// Nodes of release 0.4.0 keep it, and act as with `old-clients`.
+    public static final Setting<String> TLS_PROFILE = add(
+            "tls-profile",
+            "standard",
+            word("strict, standard, old-devices or old-clients", "strict|standard|old-devices|old-clients"),
+            "Where TLS also allows older ciphers: nowhere (strict), on port 25 and for outgoing mail (standard), also"
+                    + " for submission (old-devices), or on all ports (old-clients).",
+            "to new connections");
+
     public static final Setting<String> GRANT_SCOPE = add(
             "grant-scope",
             "cluster",

@@ -10,6 +10,7 @@ import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
+import org.posthouse.cluster.change.Transition;
 import org.posthouse.cluster.coordinator.Coordinator;
 
 class ClusterSettingsTest {
@@ -40,6 +41,15 @@ class ClusterSettingsTest {
 
     private static Command found(String level, String... findings) {
         return new Command.NoteValidation(new ClusterSettings.Validation(1000, level, List.of(findings)));
+    }
+
+    @Test
+    void theStrictTlsProfileWaitsForAllNodesToFollowIt() {
+        image = Transition.after(image, new Event.FeatureLevelRaised(29), image.version(), 0);
+        assertThat(set("tls-profile", "old-devices").reply().message()).endsWith("now old-devices");
+        assertThat(set("tls-profile", "strict").reply().message()).contains("finish the upgrade");
+        image = Transition.after(image, new Event.FeatureLevelRaised(30), image.version(), 0);
+        assertThat(set("tls-profile", "strict").reply().message()).endsWith("now strict");
     }
 
     @Test

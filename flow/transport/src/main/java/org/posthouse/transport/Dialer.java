@@ -7,6 +7,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.posthouse.wire.tls.TlsProfile;
 
 /// Makes connections to other mail servers, from where the cluster's mail leaves.
 public interface Dialer {
@@ -39,7 +40,16 @@ public interface Dialer {
     /// @param helo the name of the address that it comes from, if that has one of its own
     /// @param lasting false once its front end is drained or lost, or that address moves: then no message is
     ///     finished over it any more, since the answer might not get back
-    record Line(Socket socket, Optional<String> helo, BooleanSupplier lasting) {}
+    /// @param tls what SMTP offers over it
+    record Line(Socket socket, Optional<String> helo, BooleanSupplier lasting, TlsProfile tls) {
+        public Line(Socket socket, Optional<String> helo, BooleanSupplier lasting) {
+            this(socket, helo, lasting, TlsProfile.STANDARD);
+        }
+
+        public Line with(TlsProfile other) {
+            return new Line(socket, helo, lasting, other);
+        }
+    }
 
     /// Nothing can leave at present. That says nothing of the other server, nor of the message.
     final class NoWayException extends IOException {

@@ -13,11 +13,12 @@ import org.posthouse.directory.OAuthClient;
 import org.posthouse.transport.route.WayOut;
 import org.posthouse.transport.tls.TlsException;
 import org.posthouse.transport.tls.TlsException.Result;
+import org.posthouse.wire.tls.TlsProfile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// From a connection to a conversation in which MAIL may be said: greeting, EHLO, TLS, log-in.
-record Handshake(SmtpConversation server, Connections.Place place, String name) {
+record Handshake(SmtpConversation server, Connections.Place place, String name, TlsProfile profile) {
     private static final Logger LOG = LoggerFactory.getLogger(Handshake.class);
     private static final int CHALLENGE = 334;
     private static final int COMMAND_CHARS_MAX = 510;
@@ -49,14 +50,17 @@ record Handshake(SmtpConversation server, Connections.Place place, String name) 
             try {
                 SmtpConversation server = new SmtpConversation(dialed.socket(), times, deadlines);
                 broken.ifPresent(server::tlsFailure);
-                new Handshake(server, place, dialed.helo().orElse(name)).run(broken.isEmpty());
+                new Handshake(server, place, dialed.helo().orElse(name), dialed.tls()).run(broken.isEmpty());
                 return server;
             } catch (IOException | RuntimeException e) {
                 dialed.socket().close();
                 if (!(e instanceof TlsException failure) || place.manner().tls().required() || broken.isPresent()) {
                     throw e;
                 }
-                LOG.info("TLS handshake with {} failed, falling back to plaintext", place.host());
+                LOG.info(
+                        "TLS handshake with {} failed, falling back to plaintext: {}",
+                        place.host(),
+                        failure.getMessage());
                 broken = Optional.of(failure);
             }
         }
@@ -92,7 +96,7 @@ record Handshake(SmtpConversation server, Connections.Place place, String name) 
     }
 
     private void encrypt() throws IOException {
-        List<X509Certificate> chain = server.encrypt(place.host());
+        List<X509Certificate> chain = server.encrypt(place.host(), profile);
         try {
             place.manner().tls().proof().check(chain);
         } catch (TlsException e) {

@@ -17,6 +17,7 @@ import org.posthouse.transport.tls.StsPolicies;
 import org.posthouse.transport.tls.StsPolicy;
 import org.posthouse.transport.tls.TlsException;
 import org.posthouse.wire.SocketDeadline;
+import org.posthouse.wire.tls.TlsProfile;
 
 /// Looks at the cluster's own ports and policies as another mail server would. No message is ever sent.
 public final class PortInspection {
@@ -44,11 +45,11 @@ public final class PortInspection {
             SmtpConversation server = new SmtpConversation(
                     deadline.connect(port.address(), PATIENCE), SmtpConversation.Times.DEFAULT, Deadlines.unenforced());
             String host = port.address().getHostString();
-            List<X509Certificate> chain = port.implicitTls() ? server.encrypt(host) : List.of();
+            List<X509Certificate> chain = port.implicitTls() ? server.encrypt(host, TlsProfile.STANDARD) : List.of();
             server.greeting();
             server.hello(HELO);
             if (server.offers("STARTTLS") && server.ask("STARTTLS").positive()) {
-                chain = server.encrypt(host);
+                chain = server.encrypt(host, TlsProfile.STANDARD);
                 server.hello(HELO);
             }
             T found = talk.with(server, chain);

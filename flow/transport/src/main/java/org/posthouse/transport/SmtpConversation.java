@@ -24,6 +24,7 @@ import org.posthouse.delivery.Answer;
 import org.posthouse.mail.Octets;
 import org.posthouse.transport.tls.Tls;
 import org.posthouse.transport.tls.TlsException;
+import org.posthouse.wire.tls.TlsProfile;
 
 /// One connection to another mail server: lines out, replies in, each within its time (RFC 5321 section 4.5.3.2).
 final class SmtpConversation implements AutoCloseable {
@@ -134,8 +135,8 @@ final class SmtpConversation implements AutoCloseable {
     /// Encrypts what follows; what the server has said ahead in clear is dropped.
     ///
     /// @return its certificates
-    List<X509Certificate> encrypt(String host) throws IOException {
-        SSLSocket layered = inTime(times.data(), () -> Tls.over(plain, host));
+    List<X509Certificate> encrypt(String host, TlsProfile profile) throws IOException {
+        SSLSocket layered = inTime(times.data(), () -> Tls.over(plain, host, profile));
         talkOver(layered);
         return Tls.chain(layered);
     }

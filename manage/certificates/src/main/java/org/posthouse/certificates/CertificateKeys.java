@@ -8,9 +8,10 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
 import org.posthouse.cluster.Acme;
+import org.posthouse.wire.tls.TlsProfile;
 import org.shredzone.acme4j.util.KeyPairUtils;
 
-/// Keys as the image has them. RSA-2048: there are still mail servers that know nothing else.
+/// Keys as the image has them. RSA, since there are still mail servers that know nothing else.
 public interface CertificateKeys {
     /// Encrypts a secret for the image.
     String seal(String secret) throws IOException;
@@ -20,7 +21,7 @@ public interface CertificateKeys {
 
     /// Makes a key.
     default Acme.Key create() throws IOException {
-        KeyPair pair = KeyPairUtils.createKeyPair(2048);
+        KeyPair pair = KeyPairUtils.createKeyPair(TlsProfile.RSA_BITS);
         Base64.Encoder base64 = Base64.getEncoder();
         return new Acme.Key(
                 base64.encodeToString(pair.getPublic().getEncoded()),

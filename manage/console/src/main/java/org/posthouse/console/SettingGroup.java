@@ -30,7 +30,10 @@ record SettingGroup(String id, String title, String section) {
             new Topic("scanning", "Scanning", "scan-.*|blocked-attachments"),
             new Topic("quarantine", "Quarantine and notices", "quarantine-.*|notify-.*"),
             new Topic("mailboxes", "Mailboxes", "quota-.*|undelete-.*|grant-scope|directory-search|file-invitations"),
-            new Topic("access", "Signing in and mail programs", "client-.*|web-.*|pop3|security-.*|trusted-proxies"),
+            new Topic(
+                    "access",
+                    "Signing in and mail programs",
+                    "client-.*|web-.*|pop3|security-.*|tls-.*|trusted-proxies"),
             new Topic(
                     "machines",
                     "Machines and network",

@@ -36,6 +36,7 @@ import org.posthouse.cluster.offers.LoginOffer;
 import org.posthouse.cluster.offers.NewsOffer;
 import org.posthouse.cluster.offers.Pop3Offer;
 import org.posthouse.cluster.offers.SieveOffer;
+import org.posthouse.cluster.offers.TlsOffer;
 import org.posthouse.cluster.values.Reply;
 import org.posthouse.feature.FrontEndExit;
 import org.posthouse.feature.ServiceContext;
@@ -385,6 +386,7 @@ public final class NodeAgent implements AutoCloseable {
         if (image.created()) {
             settings.forming().ifPresent(forming -> forming.formed().run());
             routes.announce(LoginOffer.of(image).line());
+            routes.announce(TlsOffer.of(image).line());
             routes.announce(NodeAddresses.of(image).line());
             routes.announce(Pop3Offer.of(image).line());
             routes.announce(NewsOffer.of(image).line());

@@ -13,6 +13,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.posthouse.cluster.Certificates;
 import org.posthouse.cluster.PublicAddresses;
@@ -20,6 +21,7 @@ import org.posthouse.cluster.Route;
 import org.posthouse.cluster.offers.NewsOffer;
 import org.posthouse.cluster.offers.Pop3Offer;
 import org.posthouse.cluster.offers.SieveOffer;
+import org.posthouse.cluster.offers.TlsOffer;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.LinkStream;
@@ -127,7 +129,11 @@ public final class RouteAnnouncer implements LinkService {
             for (Certificates.Revoked one : revoked) {
                 write(out, one.line());
             }
-            for (String line : standing.values()) {
+            // A front end of 0.4.0 does not ask for the TLS profile, and ends the stream at a line that it does not
+            // know.
+            Predicate<String> wanted = line -> !line.startsWith(TlsOffer.WORD + " ")
+                    || stream.opening().fields().containsKey(TlsOffer.WORD);
+            for (String line : standing.values().stream().filter(wanted).toList()) {
                 write(out, line);
             }
             for (Route route : known.get()) {
@@ -136,7 +142,7 @@ public final class RouteAnnouncer implements LinkService {
             out.flush();
             while (!closed && from.up() && (listeners.contains(waiting) || !waiting.isEmpty())) {
                 String line = waiting.poll(STILL_THERE_SECONDS, TimeUnit.SECONDS);
-                if (line != null) {
+                if (line != null && wanted.test(line)) {
                     write(out, line);
                     out.flush();
                 }

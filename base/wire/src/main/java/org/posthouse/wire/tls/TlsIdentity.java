@@ -6,10 +6,12 @@ import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.posthouse.wire.tls.CertificateSupply.Stock;
 
-/// What a server shows to mail clients in TLS: certificate chains and their keys. TLS 1.2 and 1.3 only (RFC 8996). From
+/// What a server shows to mail clients in TLS: certificate chains and their keys, under a [TlsProfile]. From
 /// files they are read anew when those have changed, so that a renewed certificate needs no restart.
 public final class TlsIdentity {
     /// Key of the listeners that mail clients connect to.
@@ -21,10 +23,10 @@ public final class TlsIdentity {
     /// Key and chain from ACME, in a folder of certificates.
     public static final String ACME_FILE = "acme.pem";
 
-    private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
-
     private final CertificateSupply supply;
-    private volatile Shown shown;
+    private final AtomicReference<Shown> shown; // shared by all ports
+    private final Supplier<TlsProfile> profile;
+    private final TlsProfile.Use use;
 
     /// What one connection is shown.
     ///
@@ -41,8 +43,19 @@ public final class TlsIdentity {
     }
 
     private TlsIdentity(CertificateSupply supply) {
+        this(
+                supply,
+                new AtomicReference<>(Shown.of(supply.stock())),
+                () -> TlsProfile.STANDARD,
+                TlsProfile.Use.CLIENTS);
+    }
+
+    private TlsIdentity(
+            CertificateSupply supply, AtomicReference<Shown> shown, Supplier<TlsProfile> profile, TlsProfile.Use use) {
         this.supply = supply;
-        this.shown = Shown.of(supply.stock());
+        this.shown = shown;
+        this.profile = profile;
+        this.use = use;
     }
 
     /// From a key and its chain, own certificate first.
@@ -69,10 +82,10 @@ public final class TlsIdentity {
     /// What the next connection is shown. The context stays while the certificates do, so that sessions are resumed.
     public Shown shown() {
         Stock stock = supply.stock();
-        Shown known = shown;
+        Shown known = shown.get();
         if (!known.stock().equals(stock)) {
             known = Shown.of(stock);
-            shown = known;
+            shown.set(known);
         }
         return known;
     }
@@ -82,9 +95,22 @@ public final class TlsIdentity {
         return supply.problems();
     }
 
-    /// Protocol versions to enable on each socket.
-    public String[] protocols() {
-        return PROTOCOLS.clone();
+    /// The same certificates, with a profile that is asked for at each handshake.
+    public TlsIdentity following(Supplier<TlsProfile> other) {
+        return new TlsIdentity(supply, shown, other, use);
+    }
+
+    /// The same for a port of another use.
+    public TlsIdentity usedFor(TlsProfile.Use other) {
+        return new TlsIdentity(supply, shown, profile, other);
+    }
+
+    public TlsProfile profile() {
+        return profile.get();
+    }
+
+    public TlsProfile.Use use() {
+        return use;
     }
 
     /// What a client gets that asks for no name; own certificate first.

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.posthouse.cluster.Capability;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.ClusterSettings;
 import org.posthouse.cluster.ClusterSettings.Validation;
@@ -32,6 +33,11 @@ public final class SettingDecisions {
                 if (ofMail.get().equals(MailSettings.RELAY_NETWORKS)) {
                     RelayNetworks.requireNoGateway(
                             MailSettings.RELAY_NETWORKS.type().decoder().apply(value), gateways(image));
+                }
+                if (ofMail.get().equals(MailSettings.TLS_PROFILE)
+                        && value.equals("strict")
+                        && !image.has(Capability.TLS_PROFILES)) {
+                    return Decision.refused("nodes of release 0.4.0 would ignore strict; finish the upgrade first");
                 }
                 return decide(image.settings().mail(), ofMail.get(), value);
             }

@@ -19,6 +19,7 @@ import org.posthouse.link.call.Offer;
 import org.posthouse.transport.Dialer;
 import org.posthouse.transport.Egress;
 import org.posthouse.transport.HostPermits;
+import org.posthouse.wire.tls.TlsProfile;
 
 /// A node's way to other servers: through front ends or directly, and within the cluster's limits for each host.
 public final class NodeEgress implements Feature, Dialer {
@@ -83,7 +84,8 @@ public final class NodeEgress implements Feature, Dialer {
         if (!started) {
             throw new NoWayException(node.name() + " is still starting");
         }
-        return dialer.open(to, within, queue);
+        TlsProfile tls = TlsProfile.of(node.image().settings().get(MailSettings.TLS_PROFILE));
+        return dialer.open(to, within, queue).with(tls);
     }
 
     /// Returns the link to the node that counts the connections to a host; empty if this node counts them.

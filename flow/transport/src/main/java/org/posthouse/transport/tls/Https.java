@@ -19,6 +19,7 @@ import org.posthouse.transport.route.MxRoute;
 import org.posthouse.transport.route.WayOut;
 import org.posthouse.wire.HttpConnection;
 import org.posthouse.wire.SocketDeadline;
+import org.posthouse.wire.tls.TlsProfile;
 
 /// Asks web servers that strangers name, and follows no redirect. The address that was checked is the one that is
 /// connected to, which the JDK's client cannot promise: it asks DNS by itself.
@@ -58,7 +59,7 @@ public record Https(Supplier<WayOut> way, MailDns dns, Authorities authorities, 
         headers.put("Connection", "close");
         try (SocketDeadline deadline = new SocketDeadline(patience)) {
             Socket socket = connect(domain, host, uri.getPort() < 0 ? port : uri.getPort(), deadline);
-            SSLSocket secure = Tls.over(socket, host);
+            SSLSocket secure = Tls.over(socket, host, TlsProfile.STANDARD);
             new Proof.Pkix(authorities, List.of(host)).check(Tls.chain(secure));
             return read(new HttpConnection(secure, BODY_BYTES_MAX).send(method, uri, headers, body));
         } catch (UncheckedIOException e) {

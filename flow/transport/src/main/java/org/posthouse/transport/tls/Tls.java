@@ -6,8 +6,10 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
 import org.posthouse.wire.tls.ServerTrust;
+import org.posthouse.wire.tls.TlsProfile;
 
 /// TLS as a client of other servers, and what is asked of it.
 ///
@@ -27,9 +29,16 @@ public record Tls(boolean required, boolean implicit, Proof proof) {
     ///
     /// @param host whose it is
     /// @throws IOException if that fails; the connection is of no use any more
-    public static SSLSocket over(Socket socket, String host) throws IOException {
+    public static SSLSocket over(Socket socket, String host, TlsProfile profile) throws IOException {
         SSLSocket layered = (SSLSocket) ANYBODY.getSocketFactory().createSocket(socket, host, socket.getPort(), true);
-        layered.startHandshake();
+        layered.setSSLParameters(profile.applyTo(layered.getSSLParameters(), TlsProfile.Use.SERVERS));
+        try {
+            layered.startHandshake();
+        } catch (SSLHandshakeException e) {
+            throw profile.limits(TlsProfile.Use.SERVERS)
+                    ? new SSLHandshakeException(e.getMessage() + " (tls-profile is " + profile.word() + ")", e)
+                    : e;
+        }
         return layered;
     }
 
