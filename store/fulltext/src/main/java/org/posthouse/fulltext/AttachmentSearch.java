@@ -15,7 +15,7 @@ public final class AttachmentSearch {
 
     private final Needle needle;
     private final Runnable check;
-    private final FullText.Lookup lookup; // null without an index
+    private final IndexLookup lookup; // null without an index
     private final Matches matches;
 
     public enum Answer {
@@ -33,7 +33,7 @@ public final class AttachmentSearch {
         this.matches = lookup == null ? null : lookup.matches(needle.query(), check);
     }
 
-    private static Optional<FullText.Lookup> lookup(Optional<FullText> texts) {
+    private static Optional<IndexLookup> lookup(Optional<FullText> texts) {
         return texts.flatMap(FullText::attachments).flatMap(FullText::lookup);
     }
 

@@ -6,24 +6,25 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
-import org.apache.lucene.store.AlreadyClosedException;
-import org.apache.lucene.util.BytesRef;
 import org.apache.lucene.util.IORunnable;
 import org.posthouse.feature.LocalNode;
+import org.posthouse.fulltext.IndexLookup.Asked;
 import org.posthouse.fulltext.documents.DocumentParser;
 import org.posthouse.fulltext.documents.ParserUnavailableException;
 import org.posthouse.jobs.Background;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.service.Bodies;
 import org.posthouse.mailstore.service.MailStore;
+import org.posthouse.replication.Durable;
 import org.posthouse.replication.HeldLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +54,8 @@ public final class FullText implements AutoCloseable {
     private static final Duration FAILED_AGAIN_AFTER = Duration.ofMinutes(10);
     private static final Duration START_DELAY = Duration.ofSeconds(10);
     private static final Duration CLOSED_WITHIN = Duration.ofSeconds(2);
+    private static final Duration OPENED_WITHIN = Duration.ofSeconds(30);
+    private static final String ATTACHMENTS = "+attachments";
     private static final int NEWS_BODIES = 1_000;
     /// A search reads so many bodies in a few milliseconds.
     private static final int READY_PENDING_MAX = 32;
@@ -71,6 +74,8 @@ public final class FullText implements AutoCloseable {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final AtomicBoolean begun = new AtomicBoolean();
     private final DerivedCache derived = new DerivedCache();
+    /// Each ends with why its wipe has failed, or with `""`.
+    private final Queue<CompletableFuture<String>> wipes = new ConcurrentLinkedQueue<>();
 
     // These seven are set before it begins.
     private IndexPace pace;
@@ -91,11 +96,6 @@ public final class FullText implements AutoCloseable {
     private long failedAtNanos; // of the thread, 0 for never
     private boolean tight; // of the thread
     private boolean stalled; // of the thread
-
-    /// An index that may be asked.
-    ///
-    /// @param comparedUpTo the records up to this id are known to be of that lineage
-    private record Asked(TextIndex index, String lineage, long comparedUpTo) {}
 
     /// @param name of the virtual server, for the log
     /// @param folder of the index; this process' own
@@ -189,17 +189,52 @@ public final class FullText implements AutoCloseable {
 
     /// Not inside the other, which earlier releases could then not delete.
     private static Path attachmentsFolder(Path folder) {
-        return folder.resolveSibling(folder.getFileName() + "+attachments");
+        return folder.resolveSibling(folder.getFileName() + ATTACHMENTS);
     }
 
     public Optional<FullText> attachments() {
         return Optional.ofNullable(attachments);
     }
 
+    /// The virtual servers that have an index in a folder.
+    public static List<String> namesIn(Path parent) throws IOException {
+        return (Files.exists(parent) ? Durable.list(parent) : List.<Path>of())
+                .stream()
+                        .map(index -> index.getFileName().toString().replace(ATTACHMENTS, ""))
+                        .distinct()
+                        .toList();
+    }
+
     /// Deletes an index that is not kept any more.
     public static void delete(Path folder) throws IOException {
         TextIndex.delete(folder);
         TextIndex.delete(attachmentsFolder(folder));
+    }
+
+    /// Returns once no file of this index, or of that of attachments, has anything of a body that was removed before.
+    ///
+    /// @throws IOException if an index does not open, or the disk has no room to rewrite it
+    public void wipe() throws IOException {
+        var done = new CompletableFuture<String>();
+        wipes.add(done);
+        wake.complete(null);
+        long openNanos = background.nanos();
+        while (!done.isDone()) {
+            openNanos = asked == null ? openNanos : background.nanos();
+            if (Files.notExists(folder)) {
+                done.complete("");
+            } else if (closed || background.nanos() - openNanos > OPENED_WITHIN.toNanos()) {
+                done.complete("it is not open");
+            }
+            background.await(done, TRY_AGAIN_AFTER);
+        }
+        wipes.removeIf(CompletableFuture::isDone);
+        if (!done.join().isEmpty()) {
+            throw new IOException("the " + subject + " index of " + name + " cannot be wiped: " + done.join());
+        }
+        if (attachments != null) {
+            attachments.wipe();
+        }
     }
 
     /// Keeps the index from now on, whenever this node has a replica.
@@ -242,60 +277,8 @@ public final class FullText implements AutoCloseable {
     }
 
     /// @return empty while the index is not open
-    Optional<Lookup> lookup() {
-        return Optional.ofNullable(asked).map(Lookup::new);
-    }
-
-    /// The records that one search may rely on.
-    final class Lookup implements LongFunction<BytesRef> {
-        private final String lineage = bodies.lineage();
-        private final long trustedUpTo;
-        private final TextIndex index;
-        private final RecordTable.Cursor texts;
-        private RecordTable.Cursor cursor; // null after a failure
-
-        private Lookup(Asked now) {
-            trustedUpTo = lineage.equals(now.lineage) ? now.comparedUpTo : 0;
-            index = now.index;
-            cursor = index.cursor();
-            texts = index.textCursor();
-        }
-
-        Matches matches(TextQuery query, Runnable check) {
-            RecordTable.Cursor rows = index.blockCursor();
-            var blocks = new BlockSearch(query, key -> read(rows, key), lineage, index.vocabulary(), check);
-            return new Matches(query, this, blocks, index.vocabulary(), check);
-        }
-
-        /// Returns the text of each attached document, as [AttachmentText#decode] does.
-        List<String> documents(long body) {
-            BytesRef stored = apply(body) == null ? null : read(texts, body);
-            return stored == null ? List.of() : AttachmentText.decode(stored);
-        }
-
-        @Override
-        public BytesRef apply(long body) {
-            BytesRef record = cursor == null ? null : read(cursor, body);
-            if (record == null || body <= trustedUpTo) {
-                return record;
-            }
-            Optional<Long> stored = bodies.find(body).map(WordRecord::mark);
-            return stored.isPresent() && stored.get() == WordRecord.mark(record) ? record : null;
-        }
-
-        private BytesRef read(RecordTable.Cursor table, long body) {
-            try {
-                return table.get(body);
-            } catch (IOException | RuntimeException e) {
-                if (!(e instanceof AlreadyClosedException)) {
-                    damaged(e);
-                }
-            } catch (InternalError | AssertionError e) { // a file that became shorter; damage that Lucene noticed
-                damaged(e);
-            }
-            cursor = null;
-            return null;
-        }
+    Optional<IndexLookup> lookup() {
+        return Optional.ofNullable(asked).map(now -> new IndexLookup(now, bodies, this::damaged));
     }
 
     private void damaged(Throwable failure) {
@@ -337,7 +320,7 @@ public final class FullText implements AutoCloseable {
                     discard();
                 } else if (hasReplica()) {
                     behind = true;
-                    rest(startDelay, pace::hurried);
+                    rest(startDelay, () -> pace.hurried() || !wipes.isEmpty());
                     keep();
                     usedNanos = background.nanos();
                 }
@@ -432,6 +415,7 @@ public final class FullText implements AutoCloseable {
         long newsAt = 0; // bodies added
         IndexScrubber scrubber = new IndexScrubber(folder, index, background.nanos());
         DerivedFetch fetch = new DerivedFetch(derived, owner, reachedHere);
+        IndexWipe wipe = new IndexWipe(bodies, index, keeper, space, wipes);
         while (!closed && !unwanted.getAsBoolean()) {
             keeper.requireOpen();
             if (damage != null) {
@@ -439,7 +423,7 @@ public final class FullText implements AutoCloseable {
             }
             scrub(scrubber);
             boolean due = background.nanos() - commitNanos >= 0;
-            if (!nudged && !due) {
+            if (!nudged && !due && !wipe.wanted()) {
                 long now = background.nanos();
                 park(Duration.ofNanos(Math.min(commitNanos - now, scrubber.dueNanos() - now)));
                 continue;
@@ -454,6 +438,7 @@ public final class FullText implements AutoCloseable {
                 index.refresh();
                 attempt(keeper::sweep);
             }
+            workOn(wipe);
             if (closed) {
                 return;
             }
@@ -478,6 +463,17 @@ public final class FullText implements AutoCloseable {
                 gather(done);
             } else if (tight) {
                 rest(TRY_AGAIN_AFTER);
+            }
+        }
+    }
+
+    /// Wipes for a few seconds, whatever the pace: somebody may be waiting for a receipt.
+    private void workOn(IndexWipe wipe) throws IOException {
+        long end = background.nanos() + GATHERING.toNanos();
+        while (wipe.wanted() && !closed && background.nanos() - end < 0) {
+            derived.clear();
+            if (!wipe.step()) {
+                rest(HELD_PAUSE_MIN);
             }
         }
     }

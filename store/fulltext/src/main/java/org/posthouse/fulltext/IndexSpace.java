@@ -36,7 +36,13 @@ record IndexSpace(LongSupplier freeBytes, long reserveBytes) {
         return freeBytes.getAsLong() >= reserveBytes;
     }
 
-    /// Allows one merge at a time, if it fits. It may borrow half of the reserve, because merges free deleted records.
+    /// Whether segments of this size can be rewritten. That may borrow half of the reserve, because it frees deleted
+    /// records. A compound file is written twice.
+    boolean mayMerge(long bytes) {
+        return 2 * bytes <= freeBytes.getAsLong() - reserveBytes / 2;
+    }
+
+    /// Allows one merge at a time, if it fits.
     MergePolicy limit(MergePolicy policy) {
         return new FilterMergePolicy(policy) {
             @Override
@@ -49,9 +55,9 @@ record IndexSpace(LongSupplier freeBytes, long reserveBytes) {
                 for (OneMerge merge : wanted.merges) {
                     long bytes = 0;
                     for (SegmentCommitInfo segment : merge.segments) {
-                        bytes += 2 * size(segment, context); // a compound file is written twice
+                        bytes += size(segment, context);
                     }
-                    if (bytes <= freeBytes.getAsLong() - reserveBytes / 2) {
+                    if (mayMerge(bytes)) {
                         MergeSpecification allowed = new MergeSpecification();
                         allowed.add(merge);
                         return allowed;

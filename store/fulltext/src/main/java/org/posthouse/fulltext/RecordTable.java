@@ -101,6 +101,17 @@ final class RecordTable {
 
     /// Visits the keys from `first` to `last` in ascending order.
     void scan(long first, long last, Visitor visitor) throws IOException {
+        scan(first, last, PostingsEnum.PAYLOADS, visitor);
+    }
+
+    /// The keys from `first` to `last`, the lowest `max` of them. It reads no values.
+    List<Long> keys(long first, long last, int max) throws IOException {
+        List<Long> keys = new ArrayList<>();
+        scan(first, last, PostingsEnum.NONE, (key, _) -> keys.add(key) && keys.size() < max);
+        return keys;
+    }
+
+    private void scan(long first, long last, int wanted, Visitor visitor) throws IOException {
         DirectoryReader reader = readers.acquire();
         try {
             Terms terms = MultiTerms.getTerms(reader, field);
@@ -109,9 +120,9 @@ final class RecordTable {
             PostingsEnum postings = null;
             BytesRef term = keys.seekCeil(term(first)) == TermsEnum.SeekStatus.END ? null : keys.term();
             for (; term != null && key(term) <= last; term = keys.next()) {
-                postings = keys.postings(postings, PostingsEnum.PAYLOADS);
-                BytesRef value = value(term, postings, live);
-                if (value != null && !visitor.visit(key(term), value)) {
+                postings = keys.postings(postings, wanted);
+                if (toLive(postings, live)
+                        && !visitor.visit(key(term), wanted == PostingsEnum.NONE ? null : value(term, postings))) {
                     return;
                 }
             }
@@ -172,7 +183,7 @@ final class RecordTable {
                 return null;
             }
             postings = keys.postings(postings, PostingsEnum.PAYLOADS);
-            BytesRef value = value(term, postings, segment.live);
+            BytesRef value = toLive(postings, segment.live) ? value(term, postings) : null;
             if (value != null && value.length > BUFFER_BYTES_MAX) {
                 postings = null;
             }
@@ -195,19 +206,24 @@ final class RecordTable {
         }
     }
 
-    private BytesRef value(BytesRef term, PostingsEnum postings, Bits live) throws IOException {
+    /// Moves to the document that is not deleted, if there is one.
+    private static boolean toLive(PostingsEnum postings, Bits live) throws IOException {
         for (int doc = postings.nextDoc(); doc != DocIdSetIterator.NO_MORE_DOCS; doc = postings.nextDoc()) {
             if (live == null || live.get(doc)) {
-                postings.nextPosition();
-                BytesRef stored = postings.getPayload();
-                var value = new BytesRef(stored.bytes, stored.offset + Integer.BYTES, stored.length - Integer.BYTES);
-                if (ByteBuffer.wrap(stored.bytes).getInt(stored.offset) != checksum(term, value)) {
-                    throw new IOException("checksum mismatch in " + field + " " + key(term));
-                }
-                return value;
+                return true;
             }
         }
-        return null;
+        return false;
+    }
+
+    private BytesRef value(BytesRef term, PostingsEnum postings) throws IOException {
+        postings.nextPosition();
+        BytesRef stored = postings.getPayload();
+        var value = new BytesRef(stored.bytes, stored.offset + Integer.BYTES, stored.length - Integer.BYTES);
+        if (ByteBuffer.wrap(stored.bytes).getInt(stored.offset) != checksum(term, value)) {
+            throw new IOException("checksum mismatch in " + field + " " + key(term));
+        }
+        return value;
     }
 
     private static int checksum(BytesRef term, BytesRef value) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,7 @@ final class TextIndex implements AutoCloseable {
 
     private static final String FORMAT_KEY = "format";
     private static final String VOCABULARY = "vocabulary";
+    private static final String WIPED = "wiped";
     private static final String TEXTS = "text";
     private static final String BLOCKS = "block";
     private static final int BUFFER_MB = 4;
@@ -78,6 +80,10 @@ final class TextIndex implements AutoCloseable {
     private final Vocabulary vocabulary = new Vocabulary();
     private Map<String, String> committed = new TreeMap<>();
     private int wordsSaved;
+    private int wordRows;
+    private volatile int wordRowsShown; // as of the last refresh
+    private long removals; // since it was opened
+    private long removalsWiped; // -1 if it was opened with traces of removed bodies
     private Set<String> committedFiles = Set.of();
 
     /// The index is another release's, which is no damage.
@@ -109,6 +115,7 @@ final class TextIndex implements AutoCloseable {
         } else if (Files.exists(directory.getDirectory().resolve(COMMITTED))) {
             throw new IOException("its commit is missing");
         }
+        this.removalsWiped = committed.isEmpty() || committed.containsKey(WIPED) ? 0 : -1;
         this.readers = new ReaderManager(writer);
         this.records = new RecordTable("record", writer, readers);
         this.texts = new RecordTable(TEXTS, writer, readers);
@@ -119,6 +126,7 @@ final class TextIndex implements AutoCloseable {
     private void loadVocabulary() throws IOException {
         words.scan(0, Long.MAX_VALUE, (_, some) -> {
             vocabulary.load(some);
+            wordRowsShown = ++wordRows;
             return true;
         });
         wordsSaved = committed(VOCABULARY).map(Integer::parseInt).orElse(0);
@@ -188,7 +196,7 @@ final class TextIndex implements AutoCloseable {
         return new IndexWriterConfig()
                 .setMaxFullFlushMergeWaitMillis(0)
                 .setRAMBufferSizeMB(BUFFER_MB)
-                .setMergePolicy(space.limit(merges))
+                .setMergePolicy(new DeletedRecords.Policy(space.limit(merges)))
                 .setMergeScheduler(scheduler)
                 .setCommitOnClose(false);
     }
@@ -242,6 +250,39 @@ final class TextIndex implements AutoCloseable {
 
     void remove(long body) throws IOException {
         records.remove(body);
+        removals++;
+    }
+
+    long removals() {
+        return removals;
+    }
+
+    /// Whether the files have nothing of any body that was removed.
+    boolean wiped() {
+        return removalsWiped == removals;
+    }
+
+    /// Notes that the files have nothing of the first so many [#removals].
+    void wipedUpTo(long count) {
+        removalsWiped = count;
+    }
+
+    /// Does [Vocabulary#forgetUnused], and replaces the rows that had those words. The index must be refreshed since
+    /// the last commit.
+    void forgetUnusedWords() throws IOException {
+        BitSet forgotten = vocabulary.forgetUnused();
+        int end = wordsSaved;
+        for (long first : words.keys(0, Long.MAX_VALUE, Integer.MAX_VALUE).reversed()) {
+            if (!forgotten.get((int) first, end).isEmpty()) {
+                words.put(first, vocabulary.encode((int) first, end));
+            }
+            end = (int) first;
+        }
+    }
+
+    /// The segments that have deleted records as of the last commit.
+    DeletedRecords deletedRecords() throws IOException {
+        return new DeletedRecords(writer, readers, SegmentInfos.readLatestCommit(directory).counter);
     }
 
     void putBlock(long block, List<BytesRef> rows) throws IOException {
@@ -258,17 +299,22 @@ final class TextIndex implements AutoCloseable {
     void refresh() throws IOException {
         vocabulary.publish();
         readers.maybeRefreshBlocking();
+        wordRowsShown = wordRows;
     }
 
     /// Brings everything to disk, atomically with the caller's state. Writes nothing if nothing changed.
     void commit(Map<String, String> state) throws IOException {
         if (vocabulary.size() > wordsSaved) {
-            words.put(wordsSaved, vocabulary.encode(wordsSaved));
+            words.put(wordsSaved, vocabulary.encode(wordsSaved, vocabulary.size()));
+            wordRows++;
             wordsSaved = vocabulary.size();
         }
         Map<String, String> data = new TreeMap<>(state);
         data.put(FORMAT_KEY, format);
         data.put(VOCABULARY, Integer.toString(wordsSaved));
+        if (wiped()) {
+            data.put(WIPED, "");
+        }
         writer.setLiveCommitData(data.entrySet(), !data.equals(committed));
         writer.commit();
         committed = data;
@@ -321,7 +367,7 @@ final class TextIndex implements AutoCloseable {
     int size() throws IOException {
         DirectoryReader reader = readers.acquire();
         try {
-            return reader.numDocs() - reader.getDocCount(VOCABULARY) - blocks.groups(reader);
+            return reader.numDocs() - wordRowsShown - blocks.groups(reader);
         } finally {
             readers.release(reader);
         }
@@ -361,6 +407,11 @@ final class TextIndex implements AutoCloseable {
             return marks.size() < max;
         });
         return marks;
+    }
+
+    /// The ids of the bodies from one on, the lowest `max` of them. It reads no records.
+    List<Long> bodiesFrom(long first, int max) throws IOException {
+        return records.keys(first, Long.MAX_VALUE, max);
     }
 
     /// Looks up [WordRecord]s by body id.

@@ -141,6 +141,9 @@ final class TextKeeper implements AutoCloseable {
                 return first - 1;
             }
             Long mark = indexed.remove(body.bodyId());
+            if (mark != null && mark != WordRecord.mark(body)) {
+                index.remove(body.bodyId()); // It is of another body, which a wipe must learn of.
+            }
             if (body.bodyId() <= reached && (mark == null || mark != WordRecord.mark(body)) && indexer.index(body)) {
                 added++;
             }

@@ -1,10 +1,11 @@
 package org.posthouse.fulltext;
 
+import java.util.BitSet;
 import org.apache.lucene.util.BytesRef;
 import org.apache.lucene.util.BytesRefBuilder;
 
 /// Numbers for the frequent words of an index. It is only a means of compression: a word without a number is spelled
-/// out in each [WordRecord]. Bounded and append-only. One thread writes; others use [#published].
+/// out in each [WordRecord]. Bounded, and no number is given twice. One thread writes; others use [#published].
 final class Vocabulary {
     static final int WORDS_MAX = 1 << 17;
 
@@ -16,7 +17,11 @@ final class Vocabulary {
     private static final int CANDIDATES = 1 << 17;
     private static final int COUNT_MASK = 0xf;
 
-    private final WordSet words = new WordSet();
+    /// Begins what stands for a forgotten word. No word has a blank.
+    private static final char FORGOTTEN = ' ';
+
+    private final BitSet used = new BitSet();
+    private WordSet words = new WordSet();
     /// By hash: 12 more bits of the hash, and a count. A collision evicts, so only words that recur soon count up.
     private final char[] candidates = new char[CANDIDATES];
 
@@ -27,6 +32,14 @@ final class Vocabulary {
     ///
     /// @return its number, or -1 if it has none
     int number(BytesRef word) {
+        int number = findOrAdmit(word);
+        if (number >= 0) {
+            used(number);
+        }
+        return number;
+    }
+
+    private int findOrAdmit(BytesRef word) {
         if (word.length > WORD_BYTES_MAX) {
             return -1;
         }
@@ -60,6 +73,31 @@ final class Vocabulary {
         return words.size();
     }
 
+    /// Begins to note which words are in use: those that get into a new record, and those named to [#used].
+    void beginCensus() {
+        used.clear();
+    }
+
+    void used(int number) {
+        used.set(number);
+    }
+
+    /// Forgets the words that were not used since [#beginCensus].
+    ///
+    /// @return their numbers
+    BitSet forgetUnused() {
+        BitSet forgotten = new BitSet();
+        WordSet kept = new WordSet();
+        BytesRef word = new BytesRef();
+        for (int number = 0; number < words.size(); number++) {
+            words.get(number, word);
+            forgotten.set(number, !used.get(number) && word.bytes[word.offset] != FORGOTTEN);
+            kept.add(forgotten.get(number) ? new BytesRef(FORGOTTEN + Integer.toString(number)) : word);
+        }
+        words = kept;
+        return forgotten;
+    }
+
     /// Shows the words so far to other threads.
     void publish() {
         published = words.snapshot();
@@ -75,11 +113,11 @@ final class Vocabulary {
         return published;
     }
 
-    /// The words from a number on, each behind its length.
-    BytesRef encode(int from) {
+    /// The words from one number to before another, each behind its length.
+    BytesRef encode(int from, int to) {
         BytesRefBuilder out = new BytesRefBuilder();
         BytesRef word = new BytesRef();
-        for (int number = from; number < words.size(); number++) {
+        for (int number = from; number < to; number++) {
             out.append((byte) words.get(number, word).length);
             out.append(word);
         }

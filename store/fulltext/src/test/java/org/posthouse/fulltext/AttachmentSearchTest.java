@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.fulltext.documents.DocumentParser;
 import org.posthouse.fulltext.documents.TestParsers;
+import org.posthouse.mail.UidSet;
 import org.posthouse.testkit.Wait;
 
 /// The index of attachments on a real store.
@@ -90,6 +91,20 @@ class AttachmentSearchTest {
         IndexedStore.awaitCaughtUp(texts);
         assertThat(mail.search(Optional.of(texts), new Needle("harbour"), Where.TEXT, body))
                 .isZero();
+    }
+
+    @Test
+    void aWipeTakesTheWordsOfRemovedDocuments() throws Exception {
+        long gone = mail.append(message("One", part("letter.odt")));
+        assertThat(search("harbour", gone)).isEqualTo(FOUND);
+        Path index = folder.resolve("vs1+attachments");
+        assertThat(IndexWipeTest.filesWith(index, "harbour")).isNotEmpty();
+
+        mail.expunge(UidSet.of(gone));
+        texts.wipe();
+
+        assertThat(IndexWipeTest.filesWith(index, "harbour")).isEmpty();
+        assertThat(FullText.namesIn(folder)).contains("vs1").doesNotContain("vs1+attachments");
     }
 
     @Test

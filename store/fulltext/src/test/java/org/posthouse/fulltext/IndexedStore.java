@@ -120,6 +120,13 @@ final class IndexedStore implements AutoCloseable {
         return append(message.replace("\n", "\r\n").getBytes(StandardCharsets.UTF_8));
     }
 
+    /// Removes messages for good, from a store in which each body was appended once, so that its id is its UID.
+    void expunge(UidSet bodies) {
+        long inbox = store.mailbox(USER, "INBOX").orElseThrow().id();
+        var _ = store.execute(CommandId.NONE, new Action.Remove(inbox, bodies, false), SOON);
+        boolean _ = store.expire(store.enter(), 0, SOON, Duration.ZERO, SOON, 1_000, SOON);
+    }
+
     List<Long> bodies() {
         return store.bodies().kept(0, 10_000).stream().map(KeptBody::bodyId).toList();
     }

@@ -3,11 +3,13 @@ package org.posthouse.imap.server;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.MailSettings;
 import org.posthouse.cluster.ServicePorts;
 import org.posthouse.cluster.Setting;
@@ -17,6 +19,7 @@ import org.posthouse.cluster.offers.ClientProtocol;
 import org.posthouse.directory.Directory;
 import org.posthouse.feature.LocalNode;
 import org.posthouse.feature.ServiceContext;
+import org.posthouse.feature.WipeStep;
 import org.posthouse.fulltext.DerivedCall;
 import org.posthouse.fulltext.FullText;
 import org.posthouse.fulltext.documents.DocumentParser;
@@ -102,6 +105,37 @@ public final class ImapType extends SessionType {
     }
 
     @Override
+    public List<WipeStep> wipeSteps() {
+        return List.of(new WipeStep("full text", () -> {
+            ClusterImage image = node.newestImage(Duration.ofSeconds(10));
+            for (String name : FullText.namesIn(textsFolder())) {
+                wipeTexts(name, image.virtualServers().get(name));
+            }
+            return List.of();
+        }));
+    }
+
+    /// An index that has no mail here to be compared with is deleted.
+    private void wipeTexts(String name, VirtualServer server) throws IOException {
+        boolean kept = server != null
+                && server.resources().values().stream()
+                        .anyMatch(resource -> resource.type().equals(facts().name()))
+                && (node.replica(name).isPresent()
+                        || (server.shared().isEmpty() && server.replicas().on(node.name())));
+        if (kept) {
+            texts(name)
+                    .orElseThrow(() -> new IOException("the IMAP resource of " + name + " is not open"))
+                    .wipe();
+        } else {
+            FullText.delete(textsFolder().resolve(name));
+        }
+    }
+
+    private Path textsFolder() {
+        return node.folder().resolve("fulltext");
+    }
+
+    @Override
     public Resource open(ServiceContext context) throws IOException {
         FullText texts = fullText(context)
                 .withAttachments(documents, () -> !context.get(ATTACHMENT_TEXT))
@@ -138,7 +172,7 @@ public final class ImapType extends SessionType {
     /// Creates the text index of a virtual server, and deletes an old one if the index is switched off.
     private FullText fullText(ServiceContext context) throws IOException {
         String name = context.virtualServer();
-        Path folder = node.folder().resolve("fulltext").resolve(name);
+        Path folder = textsFolder().resolve(name);
         if (!context.get(FULL_TEXT)) {
             FullText.delete(folder);
         }
