@@ -32,7 +32,7 @@ import org.posthouse.mailstore.service.MailStore;
 
 /// A new owner answers from the cards' index on disk as it would from the cards.
 class CardsOnDiskTest {
-    private static final CollectionId FIRST = CollectionId.Type.ADDRESS_BOOK.first();
+    static final CollectionId FIRST = CollectionId.Type.ADDRESS_BOOK.first();
     private static final CollectionId OTHER = new CollectionId(FIRST.type(), "club");
     private static final String BY_NAME = "sort: [{property: 'name'}]";
     private static final List<String> NAMES =

@@ -36,6 +36,7 @@ import org.posthouse.feature.Feature;
 import org.posthouse.feature.LocalNode;
 import org.posthouse.feature.MailNotes;
 import org.posthouse.feature.ServiceContext;
+import org.posthouse.feature.WipeStep;
 import org.posthouse.frontend.OwnerRelay;
 import org.posthouse.http.WebAccess;
 import org.posthouse.imap.server.ImapType;
@@ -45,12 +46,15 @@ import org.posthouse.jmap.push.PushGateway;
 import org.posthouse.jmap.push.Pusher;
 import org.posthouse.jmap.sending.SendingErasure;
 import org.posthouse.jmap.server.JmapMethods;
+import org.posthouse.jmap.server.JmapSummaries;
 import org.posthouse.jmap.server.Writing;
 import org.posthouse.jmap.snooze.SnoozeTimer;
 import org.posthouse.jobs.JobRunner;
 import org.posthouse.jobs.Tick;
 import org.posthouse.link.call.Offer;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.derived.AccountWipe;
+import org.posthouse.mailstore.replica.StorageGroup;
 import org.posthouse.mailstore.service.MailStore;
 import org.posthouse.scheduling.CalendarCluster;
 import org.posthouse.scheduling.CalendarScheduler;
@@ -176,6 +180,19 @@ public final class WebType implements Feature, ResourceType<ServiceContext> {
     @Override
     public List<Offer> calls() {
         return List.of(OwnerRelay.IN_USE.takenBy((_, _) -> warmUpIfHeir()));
+    }
+
+    @Override
+    public List<WipeStep> wipeSteps() {
+        return List.of(new WipeStep("JMAP's indexes", () -> {
+            for (String name : node.image().virtualServers().keySet()) {
+                Optional<StorageGroup> replica = node.replica(name);
+                if (replica.isPresent()) {
+                    AccountWipe.run(replica.get(), new JmapSummaries());
+                }
+            }
+            return List.of();
+        }));
     }
 
     @Override

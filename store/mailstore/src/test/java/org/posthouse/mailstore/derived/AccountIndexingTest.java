@@ -60,6 +60,21 @@ class AccountIndexingTest {
     }
 
     @Test
+    void aWipeDeletesTheRowsThatCannotBeBroughtUpToDate() throws IOException {
+        try (StoreFixture at = new StoreFixture(folder)) {
+            at.deliver("one");
+            writeHeader(at, USER);
+            AccountWipe.run(at.store.group(), (_, _) -> Step.DONE);
+            assertThat(at.store.accountRows().read(USER, AccountRows.Snapshot::header))
+                    .isNotNull();
+
+            AccountWipe.run(at.store.group(), (_, _) -> Step.BLOCKED);
+            assertThat(at.store.accountRows().read(USER, AccountRows.Snapshot::header))
+                    .isNull();
+        }
+    }
+
+    @Test
     void alsoAfterAChangeOfRecordsAndOfTheIndexer() {
         int[] version = {0};
         try (StoreFixture at = new StoreFixture(folder)) {
