@@ -70,6 +70,7 @@ public final class FrontEndProcess {
         Thread.ofPlatform().daemon().name("warm-up").start(CipherSpeed::warmUp);
         clock.start(frontEnd::nodes);
         FrontEndCertificates.start(setup, frontEnd);
+        LogExpiry.start();
         new TraceKeeper(setup.name(), Optional.empty(), frontEnd::nodes, Background.system(), new Random()).start();
         LoginFeed logins = LoginFeed.ofFrontEnd(setup.name(), frontEnd::nodes);
         logins.start(Background.system());

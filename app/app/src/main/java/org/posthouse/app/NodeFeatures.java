@@ -87,6 +87,7 @@ import org.posthouse.services.checks.SendingAddresses;
 import org.posthouse.services.health.AlertChannels;
 import org.posthouse.services.health.NodeMonitoring;
 import org.posthouse.services.health.Readings;
+import org.posthouse.services.machine.LeftFiles;
 import org.posthouse.services.machine.NodeSetup;
 import org.posthouse.services.machine.ServingNode;
 import org.posthouse.session.ClientAccess;
@@ -129,7 +130,9 @@ final class NodeFeatures {
     private final TlsIdentity shown;
 
     // Each field is set where its feature is listed. Earlier features reach later ones only once the node runs.
+    private LeftFiles leftovers;
     private Secrets secrets;
+    private DiagnosticFiles diagnostics;
     private NodeEgress egress;
     private TraceService trace;
     private ClusterStores stores;
@@ -178,9 +181,11 @@ final class NodeFeatures {
 
     private void addBasics() throws IOException {
         features.add(new CrashWatch(node));
+        leftovers = features.add(new LeftFiles(node));
         secrets = features.add(new Secrets(node));
         egress = features.add(new NodeEgress(node, secrets, setup.trial(), () -> agent().exits()));
         trace = features.add(new TraceService(node.folder()));
+        diagnostics = features.add(new DiagnosticFiles(node, trace));
         stores = features.add(new ClusterStores(new ServerMap(node, this::learningFrom)));
         features.add(new BasicResources(node.folder()));
     }
@@ -309,7 +314,11 @@ final class NodeFeatures {
                 () -> sessions().size(),
                 feeds::failing,
                 checks,
-                () -> Stream.of(files.problems(), audit.problems(), syslog.problems())
+                () -> Stream.of(
+                                leftovers.notice().stream().toList(),
+                                files.problems(),
+                                audit.problems(),
+                                syslog.problems())
                         .flatMap(List::stream)
                         .toList());
         DirectMail alerts = transport.direct(AlertChannels.orDirect(egress));
@@ -340,6 +349,7 @@ final class NodeFeatures {
         certificates.startUpkeep(listen, agent()::owned);
         monitoring.startRounds();
         syslog.startProcessWork();
+        diagnostics.startExpiry();
         new TraceKeeper(node.name(), Optional.of(trace), node::peers, node.background(), node.random()).start();
     }
 

@@ -352,7 +352,7 @@ record Recovering(Installation installation, NodeSetup setup, NodeRecovery recov
                         : "posthouse node admit NAME --dir " + dir + "   lets machines join again, new ones or the lost"
                                 + " ones with empty folders");
         return setup.name() + " is the only node of the cluster now. Its old files are kept in "
-                + setup.folder().resolve("raft") + "/*/before-recovery until you delete them. Next:\n  "
+                + setup.folder().resolve("raft") + "/*/before-recovery for as long as erasure-days says. Next:\n  "
                 + String.join("\n  ", steps) + "\n" + warning(lostNodes());
     }
 

@@ -13,7 +13,7 @@ import org.posthouse.files.AtomicFiles;
 ///
 /// ```
 /// agent/NAME.diverged            the outvoted incarnation, until its successor is filled
-/// set-aside/NAME/INCARNATION/    what differed, until an operator deletes it
+/// set-aside/NAME/INCARNATION/    what differed, until an operator or `erasure-days` ends it
 /// ```
 final class Divergences {
     private final Path marker;

@@ -35,9 +35,9 @@ import org.slf4j.LoggerFactory;
 ///
 /// ```
 /// set-aside/NAME.outvoted-INDEX/store/         hard links of the replica, until its mail is delivered
-/// set-aside/NAME.outvoted-INDEX/result.json    what came of it, until an operator deletes the folder
+/// set-aside/NAME.outvoted-INDEX/result.json    what came of it, until an operator or `erasure-days` ends it
 /// set-aside/NAME.outvoted-INDEX/undelivered/   messages for which there is no mailbox
-/// set-aside/NAME.unapplied-log-INDEX/          a log that could not be applied, until an operator deletes it
+/// set-aside/NAME.unapplied-log-INDEX/          a log that could not be applied, for as long
 /// ```
 final class OutvotedMail implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OutvotedMail.class);

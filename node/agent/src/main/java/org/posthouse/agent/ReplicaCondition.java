@@ -19,7 +19,7 @@ public record ReplicaCondition(
         UNDECIDED,
         /// The replica was outvoted. It cannot be owner until it is refilled.
         REFILLING,
-        /// The replica is correct again. This is reported until an operator deletes the folder.
+        /// The replica is correct again. This is reported until the folder is deleted.
         REFILLED
     }
 }

@@ -3,6 +3,9 @@ package org.posthouse.directory;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +23,7 @@ import org.posthouse.cluster.directory.ProviderScopes;
 import org.posthouse.cluster.directory.Tenants;
 import org.posthouse.feature.Feature;
 import org.posthouse.feature.LocalNode;
+import org.posthouse.feature.WipeStep;
 import org.posthouse.feature.secrets.Keyring;
 import org.posthouse.feature.secrets.Secrets;
 import org.posthouse.jobs.Tick;
@@ -29,6 +33,7 @@ import org.posthouse.link.call.LinkCall;
 import org.posthouse.link.call.LinkNotice;
 import org.posthouse.link.call.Offer;
 import org.posthouse.link.call.RequestCodec;
+import org.posthouse.replication.Durable;
 
 /// A node's work with identity providers: logins, the coordinator's regular syncs, and operators' calls.
 public final class NodeProviders implements Feature {
@@ -150,6 +155,23 @@ public final class NodeProviders implements Feature {
                 CALL.answeredBy((caller, question) -> answer(caller.remote(), question))
                         .vital(),
                 WRONG_PASSWORD.takenBy((_, one) -> wrong.learn(one.fingerprint(), one.term())));
+    }
+
+    /// Photos follow the directory by themselves, but not once their tenant is removed.
+    @Override
+    public List<WipeStep> wipeSteps() {
+        return List.of(new WipeStep("photos", () -> {
+            List<String> present =
+                    ProviderScopes.all(node.newestImage(ScopeProviders.TIMEOUT).directory());
+            try (DirectoryStream<Path> folders = Files.newDirectoryStream(node.folder(), ScopeProviders.PHOTOS + "*")) {
+                for (Path folder : folders) {
+                    if (!present.contains(folder.getFileName().toString().substring(ScopeProviders.PHOTOS.length()))) {
+                        Durable.deleteTree(folder);
+                    }
+                }
+            }
+            return List.of();
+        }));
     }
 
     @Override

@@ -20,6 +20,9 @@ import org.slf4j.LoggerFactory;
 final class ScopeProviders {
     private static final Logger LOG = LoggerFactory.getLogger(ScopeProviders.class);
 
+    /// Begins the name of the folder with a tenant's photos.
+    static final String PHOTOS = "photos-";
+
     static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /// Two silent servers leave time for the cache within a front end's patience.
@@ -43,7 +46,7 @@ final class ScopeProviders {
     ScopeProviders(ProviderContext context, PasswordVerifier hashes, TokenVerifier otherwise) {
         this.context = context;
         node = context.node();
-        String folder = context.scope().equals(Tenants.HOST) ? "photos" : "photos-" + context.scope();
+        String folder = context.scope().equals(Tenants.HOST) ? "photos" : PHOTOS + context.scope();
         sync = new LdapSync(context, node.clock(), TIMEOUT);
         passwords = new LdapPasswords(context, hashes, node.clock(), LOGIN_TIMEOUT);
         photos = new LdapPhotos(context, node.folder().resolve(folder), TIMEOUT);

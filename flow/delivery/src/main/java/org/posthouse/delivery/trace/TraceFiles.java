@@ -19,7 +19,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.posthouse.files.AtomicFiles;
 
 /// Lines in a ring of numbered files: when the newest is full, the oldest goes. Nothing is forced to disk.
 final class TraceFiles {
@@ -59,6 +61,39 @@ final class TraceFiles {
             out.write(lines);
         }
         newest = number;
+    }
+
+    /// Deletes the steps before a time, from the oldest file on up to one that has none.
+    synchronized void expire(long beforeMillis) throws IOException {
+        List<Long> numbers = numbers();
+        for (long number : numbers.reversed()) {
+            List<String> lines =
+                    read(number).stream().filter(line -> !line.isEmpty()).toList();
+            List<String> kept = lines.stream()
+                    .filter(line -> TraceLine.parse(line)
+                            .filter(step -> step.millis() >= beforeMillis)
+                            .isPresent())
+                    .toList();
+            if (!kept.isEmpty() && kept.size() == lines.size()) {
+                return;
+            }
+            // That file 0 is missing tells a search that steps have expired.
+            if (number == 0 && !lines.isEmpty()) {
+                write(1, Stream.concat(kept.stream(), read(1).stream()).toList());
+                Files.delete(file(0));
+            } else if (kept.isEmpty() && number != numbers.getFirst()) {
+                Files.delete(file(number));
+            } else if (!lines.isEmpty()) {
+                write(number, kept);
+            }
+        }
+    }
+
+    private void write(long number, List<String> lines) throws IOException {
+        String text = lines.stream().map(line -> line + "\n").collect(Collectors.joining());
+        newest = -1;
+        AtomicFiles.write(file(number), text.getBytes(StandardCharsets.UTF_8), AtomicFiles.Sync.NONE);
+        indexes.remove(number);
     }
 
     /// The newest lines that match, newest first, until they have so many characters.

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -87,6 +88,12 @@ public final class TraceService implements Feature {
 
     void keep(Lines lines) throws IOException {
         (lines.refusals ? refusals : mail).append(lines.text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /// Deletes the steps from before a time.
+    public void expire(Instant before) throws IOException {
+        mail.expire(before.toEpochMilli());
+        refusals.expire(before.toEpochMilli());
     }
 
     public String find(TraceQuery query) throws IOException {

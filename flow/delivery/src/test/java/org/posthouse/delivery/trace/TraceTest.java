@@ -28,6 +28,26 @@ class TraceTest {
     }
 
     @Test
+    void stepsEndByTheirAgeWhileNoneAreAdded() throws IOException {
+        var files = new TraceFiles(folder, 120, 10);
+        for (int millis = 1; millis <= 9; millis++) {
+            var line = new StringBuilder();
+            TraceLine.of(new Trace.Step(millis, "ab12", Trace.Event.SENT, "", List.of("a@example.org"), ""), "n1")
+                    .appendTo(line);
+            files.append(line.toString().getBytes(StandardCharsets.UTF_8));
+        }
+        files.expire(1);
+        assertThat(files.expired()).isFalse();
+
+        for (int before = 2; before <= 10; before++) {
+            files.expire(before);
+            assertThat(files.expired()).isTrue();
+            assertThat(files.begins()).isEqualTo(before % 10);
+            assertThat(files.find(TraceQuery.allOf(List.of("ab12")), 10_000)).hasSize(10 - before);
+        }
+    }
+
+    @Test
     void bothCallsTravelAsReleased() throws IOException {
         var keep = TraceService.KEEP.request().encode(new TraceService.Lines(true, "a\n"));
         assertThat(keep.fields()).isEqualTo(Map.of("refusals", "true"));

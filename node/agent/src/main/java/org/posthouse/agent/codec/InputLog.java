@@ -11,6 +11,8 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Decision;
@@ -23,11 +25,15 @@ import org.slf4j.LoggerFactory;
 /// image, then each command with its time and decision. A tick that decided nothing is kept once in 10 s. Bounded by
 /// age and size; the oldest file goes first. Used by the coordinator's thread alone.
 public final class InputLog implements AutoCloseable {
-    static final Duration AGE_MAX = Duration.ofDays(7);
+    public static final Duration AGE_MAX = Duration.ofDays(7);
+    /// A file ends by the age of its first line, so the others go at most this much early.
+    static final Duration FILE_SPAN_MAX = Duration.ofDays(1);
+
     static final long BYTES_MAX = 256L << 20;
     static final long FILE_BYTES_MAX = 8L << 20;
     static final long QUIET_TICK_MILLIS = 10_000;
 
+    private static final Pattern FILE_NAME = Pattern.compile("inputs-(\\d{1,18})\\.jsonl");
     private static final Logger LOG = LoggerFactory.getLogger(InputLog.class);
 
     private final Path folder;
@@ -36,6 +42,7 @@ public final class InputLog implements AutoCloseable {
     private long written;
     private long version = -1;
     private long quietTickAt;
+    private long begunAt;
 
     public InputLog(Path folder) {
         this.folder = folder;
@@ -49,7 +56,9 @@ public final class InputLog implements AutoCloseable {
         }
         quietTickAt = quiet ? now : quietTickAt;
         try {
-            if (out == null || written > Math.max(FILE_BYTES_MAX, imageBytes)) {
+            if (out == null
+                    || written > Math.max(FILE_BYTES_MAX, imageBytes)
+                    || now - begunAt > FILE_SPAN_MAX.toMillis()) {
                 begin(now);
             }
             if (version != image.version()) {
@@ -74,17 +83,19 @@ public final class InputLog implements AutoCloseable {
                 folder.resolve("inputs-" + now + ".jsonl"), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         written = 0;
         version = -1;
-        tidy(now);
+        begunAt = now;
+        expire(folder, now);
     }
 
-    private void tidy(long now) throws IOException {
-        List<Path> newestFirst = Durable.list(folder).reversed();
+    /// Deletes the files that are too old or too many. Any thread may call it, also on a former coordinator.
+    public static void expire(Path folder, long now) throws IOException {
+        List<Path> newestFirst = Files.exists(folder) ? Durable.list(folder).reversed() : List.of();
         long bytes = 0;
         for (Path file : newestFirst) {
-            bytes += Files.size(file);
-            long age = now - Files.getLastModifiedTime(file).toMillis();
-            if (bytes > BYTES_MAX || age > AGE_MAX.toMillis()) {
-                Files.delete(file);
+            bytes += file.toFile().length();
+            Matcher name = FILE_NAME.matcher(file.getFileName().toString());
+            if (name.matches() && (bytes > BYTES_MAX || now - Long.parseLong(name.group(1)) > AGE_MAX.toMillis())) {
+                Files.deleteIfExists(file);
             }
         }
     }
