@@ -67,5 +67,6 @@ public record Console(
         SettingsPage.register(routes);
         RetentionPages.register(routes);
         HoldPages.register(routes);
+        DataRequestPages.register(routes);
     }
 }

@@ -51,6 +51,7 @@ final class ManualTopics {
             entry("/restore", "docs/backup.md#restore-mail"),
             entry("/retention", "docs/retention.md"),
             entry("/holds", "docs/retention.md#legal-hold"),
+            entry(DataRequestPages.PATH, "docs/data-protection.md"),
             entry("/access", "docs/administrators.md"),
             entry("/access/directory", "docs/ldap.md"),
             entry("/access/scim", "docs/scim.md"),

@@ -77,7 +77,8 @@ final class Menu {
                     new Link("/backups", "Backups", VIEW_CLUSTER),
                     new Link("/restore", "Restore mail", MANAGE_PEOPLE),
                     new Link("/retention", "Retention", VIEW_PEOPLE),
-                    new Link("/holds", "Legal holds", MANAGE_HOLDS)),
+                    new Link("/holds", "Legal holds", MANAGE_HOLDS),
+                    new Link(DataRequestPages.PATH, "Data requests", SEARCH_MAIL)),
             section(
                     "Access",
                     new Link("/access/roles", "Roles", VIEW_AUDIT),

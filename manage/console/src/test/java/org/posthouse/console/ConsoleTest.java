@@ -8,6 +8,7 @@ import java.net.URI;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -251,6 +252,8 @@ class ConsoleTest {
                 "/spam/senders",
                 "/search",
                 "/search/message",
+                "/data-requests",
+                "/data-requests/archive.zip",
                 "/holds")) {
             assertThat(pages.get(path).statusCode()).as(path).isEqualTo(403);
         }
@@ -294,6 +297,23 @@ class ConsoleTest {
             assertThat(operations.calls.getLast()).contains("yes=true", "Trash");
             assertThat(operations.calls.getLast().contains("before=")).isEqualTo(path.startsWith("/search"));
         }
+    }
+
+    @Test
+    void anErasureNeedsAPreviewOfTheSameRequest() throws Exception {
+        operations.answers.put("erase person", _ -> Map.of("id", "1"));
+        String seen = preview("/data-requests", "request=account&address=ann@example.org");
+        for (String form : List.of(seen.replace("ann", "bob"), seen.replace("account", "mail"), seen + "9")) {
+            assertThat(pages.post("/data-requests/erase", form).statusCode())
+                    .as(form)
+                    .isEqualTo(409);
+        }
+        assertThat(pages.post("/data-requests", "request=mail&address=@example.org")
+                        .statusCode())
+                .isEqualTo(400);
+        assertThat(operations.calls).hasSize(1).noneMatch(call -> call.contains("yes"));
+        pages.post("/data-requests/erase", seen);
+        assertThat(operations.calls.getLast()).contains("erase person", "ann@example.org", "yes=true");
     }
 
     @Test

@@ -11,11 +11,13 @@ import com.microsoft.playwright.Response;
 import com.microsoft.playwright.options.FilePayload;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.posthouse.http.Totp;
 import org.posthouse.testkit.browser.BrowserTab;
+import org.posthouse.testkit.browser.BrowserTab.Look;
 import org.posthouse.testkit.browser.LocalBrowser;
 
 /// The console and people's own pages in Chromium, used as a person would: by labels and visible words.
@@ -171,8 +173,11 @@ final class ConsoleTab extends BrowserTab {
     }
 
     String download(String link) throws IOException {
-        return Files.readString(
-                page.waitForDownload(() -> page.getByText(link).click()).path());
+        return Files.readString(downloadFile(link));
+    }
+
+    Path downloadFile(String link) {
+        return page.waitForDownload(() -> page.getByText(link).click()).path();
     }
 
     /// Makes the page believe that another version of the server has sent it.

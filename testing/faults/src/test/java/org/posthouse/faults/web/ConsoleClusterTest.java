@@ -55,9 +55,15 @@ class ConsoleClusterTest {
         attempt(tab -> new PeopleTrial(cluster, tab, folder).run());
     }
 
-    /// Last, because it turns on greylisting and block lists.
     @Test
     @Order(4)
+    void anOfficerAnswersRequestsForAccessAndErasure() throws IOException {
+        attempt(tab -> new DataRequestsTrial(cluster, tab).run());
+    }
+
+    /// Last, because it turns on greylisting and block lists.
+    @Test
+    @Order(5)
     void anAdministratorLooksAfterADomain() throws IOException {
         attempt(tab -> new DomainPagesTrial(cluster, tab).run());
     }
