@@ -116,6 +116,7 @@ import org.posthouse.transport.signing.SigningKeys;
 import org.posthouse.undo.UndoFeature;
 import org.posthouse.web.OwnerService;
 import org.posthouse.webmail.Webmail;
+import org.posthouse.wire.tls.Misconfiguration;
 import org.posthouse.wire.tls.TlsIdentity;
 import org.posthouse.wire.tls.TlsProfile;
 
@@ -299,7 +300,7 @@ final class NodeFeatures {
 
     private void addAdministration(PeerIdentity identity) throws IOException {
         features.add(new ComplianceFeature(node, imap::texts, () -> features.ofType(Feature.class)));
-        features.addLate(new WipeFeature(node, () -> features.ofType(Feature.class)));
+        var wipes = features.addLate(new WipeFeature(node, () -> features.ofType(Feature.class)));
         features.add(new UndoFeature(node, Identities.KIND));
         features.addLate(new BackupFeature(node, secrets, keyFiles::allKeys, keyFiles::keep, syslog));
         features.addLate(new ProbeCall(node, setup, listen, egress, signing));
@@ -316,6 +317,9 @@ final class NodeFeatures {
                 checks,
                 () -> Stream.of(
                                 leftovers.notice().stream().toList(),
+                                wipes.late().stream()
+                                        .map(NodeFeatures::lateWipe)
+                                        .toList(),
                                 files.problems(),
                                 audit.problems(),
                                 syslog.problems())
@@ -328,6 +332,15 @@ final class NodeFeatures {
         Supplier<ServingNode> serving = () -> new ServingNode(setup, agent(), identity, monitoring::status);
         features.addLate(new NodeHttp(
                 serving, signIns, monitoring.monitor(), web.scheduler().links(), node.requests(), node.crashes()));
+    }
+
+    private static Misconfiguration lateWipe(String why) {
+        return new Misconfiguration(
+                "wipe-late",
+                "wipe",
+                "its files cannot be wiped: " + why,
+                "Deleted mail may stay in them for longer than erasure-days.",
+                "Remove that cause; the node keeps trying.");
     }
 
     Features all() {
