@@ -50,6 +50,7 @@ abstract class SampleFixture {
     int base;
     ClusterFolder cluster;
     NodeAgent node;
+    final Map<String, NodeAgent> others = new HashMap<>();
     LocalNode local;
     FrontEnd frontEnd;
     ClusterControl control;
@@ -68,11 +69,19 @@ abstract class SampleFixture {
         return true;
     }
 
+    /// The nodes besides n1.
+    List<String> otherNodes() {
+        return List.of();
+    }
+
     @BeforeAll
     void startSample(@TempDir Path temporary) throws IOException {
         folder = temporary;
-        cluster = sample(folder.resolve("data"), 1, 1);
+        cluster = sample(folder.resolve("data"), 1 + otherNodes().size(), 1);
         base = cluster.sample().basePort();
+        for (String name : otherNodes()) {
+            others.put(name, NodeProcess.start(cluster.node(name), _ -> List.of()));
+        }
         node = NodeProcess.start(cluster.node("n1"), started -> {
             local = started;
             return List.of();
@@ -101,6 +110,7 @@ abstract class SampleFixture {
         try (NodeAgent _ = node;
                 FrontEnd _ = frontEnd;
                 ClusterControl _ = control) { // All are closed, if they were started.
+            others.values().forEach(NodeAgent::close);
         }
     }
 

@@ -85,7 +85,7 @@ record DataRequestsTrial(RunningSample cluster, ConsoleTab tab) {
                 "the deletion",
                 () -> {
                     tab.open(tab.url());
-                    return tab.read("main dl").matches("(?s)State\\s+(wiping|done).*");
+                    return tab.read("main dl").matches("(?s)State\\s+done.*");
                 },
                 () -> tab.read("main"));
     }
