@@ -66,7 +66,11 @@ final class KeptFolders {
         List<Path> found = new ArrayList<>();
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder, names[0])) {
             for (Path entry : entries) {
-                found.addAll(names.length == 1 ? List.of(entry) : find(entry, names[1]));
+                if (names.length == 1) {
+                    found.add(entry);
+                } else if (Files.isDirectory(entry)) { // Opening a socket fails, and opening a pipe blocks.
+                    found.addAll(find(entry, names[1]));
+                }
             }
         } catch (NoSuchFileException | NotDirectoryException _) {
             return List.of();

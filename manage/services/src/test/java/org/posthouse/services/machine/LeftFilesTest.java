@@ -3,6 +3,9 @@ package org.posthouse.services.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -109,6 +112,16 @@ class LeftFilesTest {
         }
         for (int day : List.of(0, 100, 200)) {
             assertThat(review(day, 30)).containsExactly(Optional.empty());
+        }
+    }
+
+    @Test
+    void theSocketOfARunningNodeHoldsUpNoWipe() throws IOException {
+        Path socket = make("run").resolve("commands");
+        Path copy = make("store/vs1/copy");
+        try (ServerSocketChannel commands = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            commands.bind(UnixDomainSocketAddress.of(socket));
+            assertThat(LeftFiles.tidy(node, day(1))).extracting(Remainder::what).containsExactly(copy.toString());
         }
     }
 
