@@ -161,7 +161,8 @@ class ReleasedTest extends ReleasedFixture {
         "aa305571, 29",
         "91a7b1f5, 29",
         "33fcb0be, 30",
-        "302bfd90, 30"
+        "302bfd90, 30",
+        "51bf7d52, 30"
     })
     void aFullSampleOpensInPlaceAndContinuesItsBackup(String commit, int level) throws Exception {
         ClusterFolder folder = unpack(commit);
@@ -199,6 +200,27 @@ class ReleasedTest extends ReleasedFixture {
         String ofWebmail = OpenIdClient.of(image, Tenants.HOST).orElseThrow().sealedSecret();
         assertThat(new ClientCertificate(keyring.open(Keyring.Purpose.OIDC, ofWebmail)).text())
                 .isEqualTo(pair);
+    }
+
+    @Test
+    void whatWasErasedStaysErasedAndTheSyslogReceiverStays() throws Exception {
+        ClusterFolder folder = open("51bf7d52");
+        assertShown(folder, """
+                settings get audit-days | 3650
+                settings get tls-profile | old-devices
+                syslog show | 127.0.0.1:9, with a private CA, with a client certificate
+                """);
+        assertThat(done(folder, "erase list")).containsPattern("eli@example.org +done");
+
+        assertThat(done(folder, "restore mailbox una@example.org --in-place --from " + backupAndKey()))
+                .contains("Messages left out because they were erased: 1.");
+
+        try (ImapClient una = ImapClient.login(imap, "una@example.org", "secret", Wait.PATIENCE)) {
+            assertThat(una.messages("INBOX")).isOne();
+        }
+        assertThat(done(folder, "mail search una@example.org --text Hello"))
+                .contains("stays")
+                .doesNotContain("regretted");
     }
 
     @Test
