@@ -15,8 +15,11 @@ public final class TemporaryFiles {
         System.setProperty(PROPERTY, folder.toString());
     }
 
+    /// Makes the folder if it is missing. If that fails, so does its use, with the reason.
     public static Path folder() {
-        return Path.of(System.getProperty(PROPERTY));
+        Path folder = Path.of(System.getProperty(PROPERTY));
+        boolean _ = folder.toFile().mkdir();
+        return folder;
     }
 
     /// A new empty file that only its owner can read.
