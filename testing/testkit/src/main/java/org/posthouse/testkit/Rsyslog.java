@@ -2,6 +2,10 @@ package org.posthouse.testkit;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -67,8 +71,16 @@ public final class Rsyslog implements AutoCloseable {
         }
     }
 
+    /// Returns once the port is closed. The process counts as ended while its other threads may still hold that.
     public void kill() {
         daemon.close();
+        Wait.until("rsyslog's port is closed", () -> {
+            try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
+                return false;
+            } catch (SocketException e) {
+                return e instanceof ConnectException;
+            }
+        });
     }
 
     @Override
