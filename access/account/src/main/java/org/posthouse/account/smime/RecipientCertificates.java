@@ -143,15 +143,7 @@ public final class RecipientCertificates {
     /// The user or team mailbox of the same tenant that alone gets the mail for an address.
     private Optional<User> colleague(String address) {
         DirectoryImage directory = cluster.image().directory();
-        return Addresses.canonical(address)
-                .map(directory::currentAddress)
-                .map(name -> Optional.ofNullable(directory.aliases().get(name))
-                        .map(DirectoryImage.Alias::targets)
-                        .filter(targets -> targets.size() == 1)
-                        .map(List::getFirst)
-                        .orElse(name))
-                .map(name -> directory.users().get(name))
-                .filter(found -> !Tenants.apart(directory, user, found.address()));
+        return directory.soleUser(address).filter(found -> !Tenants.apart(directory, user, found.address()));
     }
 
     private Optional<X509Certificate> inFiles(String address, List<byte[]> files) {

@@ -12,7 +12,6 @@ import org.posthouse.account.smime.keys.SmimeKeys;
 import org.posthouse.calls.OwnerWait;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.VirtualServer;
-import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.Tenants;
 import org.posthouse.cluster.offers.WebResource;
@@ -149,16 +148,7 @@ record WebCluster(
     @Override
     public Optional<String> user(String address) {
         DirectoryImage directory = node.image().directory();
-        return Addresses.canonical(address)
-                .map(directory::currentAddress)
-                .map(name -> Optional.ofNullable(directory.aliases().get(name))
-                        .map(DirectoryImage.Alias::targets)
-                        .filter(targets -> targets.size() == 1)
-                        .map(List::getFirst)
-                        .orElse(name))
-                .map(name -> directory.users().get(name))
-                .filter(DirectoryImage.User::enabled)
-                .map(DirectoryImage.User::address);
+        return directory.soleUser(address).filter(DirectoryImage.User::enabled).map(DirectoryImage.User::address);
     }
 
     @Override

@@ -473,6 +473,18 @@ public record DirectoryImage(
         return users.containsKey(address) ? address : Renames.current(this, address);
     }
 
+    /// Finds a user or team mailbox by an address as typed, also a former one or an alias that leads to it alone.
+    public Optional<User> soleUser(String address) {
+        return Addresses.canonical(address)
+                .map(this::currentAddress)
+                .map(name -> Optional.ofNullable(aliases.get(name))
+                        .map(Alias::targets)
+                        .filter(targets -> targets.size() == 1)
+                        .map(List::getFirst)
+                        .orElse(name))
+                .map(name -> users.get(name));
+    }
+
     /// What an address in a domain alias stands for. Any other, or one that exists in its own right, is unchanged.
     public String unaliased(String address) {
         int at = address.lastIndexOf('@') + 1;
