@@ -204,7 +204,7 @@ public final class MailSettings {
         addScanOn("timeout", "defer", "when the engines time out.");
         addScanOn("nonsense", "defer", "when an engine's answer makes no sense.");
         addScanOn("too-large", "refuse", "that is too large for the engines.");
-        addScanOn("too-deep", "refuse", "with archives nested too deeply.");
+        addScanOn("too-deep", "refuse", "with archives or MIME parts nested too deeply.");
         addScanOn("encrypted", "refuse", "with an encrypted file.");
         addScanOn("incomplete", "refuse", "that an engine scanned only in part.");
         addScanOn("soft-reject", "defer", "that an engine wants tried again later.");
