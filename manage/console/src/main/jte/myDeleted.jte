@@ -1,4 +1,5 @@
 @import com.fasterxml.jackson.databind.JsonNode
+@import java.util.regex.Matcher
 @param PageFrame frame
 @param JsonNode deleted
 @param String words
@@ -15,7 +16,7 @@
         <tr>
           <td><bdi>${message.path("subject").asText()}</bdi></td>
           <td><bdi>${message.path("from").asText()}</bdi></td>
-          <td><bdi>${message.path("folder").asText()}</bdi></td>
+          <td><bdi>${message.path("folder").asText().replaceFirst("^INBOX(?=/|$)", Matcher.quoteReplacement(frame.text("deleted.inbox")))}</bdi></td>
           <td>${frame.time(message.path("deletedSeconds").asLong() * 1000)}</td>
           <td>@template.part.rowButton(action = "/my/deleted/restore", submit = frame.text("deleted.restore"), name = "id", value = message.path("id").asText())</td>
         </tr>

@@ -1,9 +1,11 @@
 package org.posthouse.console;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.posthouse.admin.Access;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
@@ -117,6 +119,15 @@ record AccountPages(PageRoutes routes, Access access) {
         }));
     }
 
+    /// The inbox may be typed as the page shows it, in the user's language.
+    private static ObjectNode deletedFilter(Visit visit, String... fields) {
+        String inbox = "(?iu)^" + Pattern.quote(visit.text("deleted.inbox")) + "(?=/|$)";
+        String folder = visit.field("folder").replaceFirst(inbox, "INBOX");
+        return folder.isEmpty()
+                ? visit.arguments(fields)
+                : visit.arguments(fields).put("folder", folder);
+    }
+
     private void registerMail() {
         routes.get("/my/programs", own(this::programs));
         routes.get("/my/programs/thunderbird.xpi", own(this::addOn));
@@ -126,7 +137,7 @@ record AccountPages(PageRoutes routes, Access access) {
                         "myDeleted",
                         Map.of(
                                 "deleted",
-                                account.deleted(visit.arguments("words", "folder")),
+                                account.deleted(deletedFilter(visit, "words")),
                                 "words",
                                 visit.field("words"),
                                 "folder",
@@ -134,7 +145,7 @@ record AccountPages(PageRoutes routes, Access access) {
         routes.post(
                 "/my/deleted/restore",
                 own((visit, account) -> visit.redirect(
-                        "/my/deleted", visit.reported(account.undelete(visit.arguments("id", "words", "folder"))))));
+                        "/my/deleted", visit.reported(account.undelete(deletedFilter(visit, "id", "words"))))));
         routes.get(
                 "/my/forward",
                 own((visit, account) -> visit.show(

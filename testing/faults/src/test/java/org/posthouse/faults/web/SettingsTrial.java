@@ -1,5 +1,6 @@
 package org.posthouse.faults.web;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Route;
@@ -129,8 +130,11 @@ record SettingsTrial(RunningSample cluster, ConsoleTab browser, WebmailTab tab) 
         browser.press("Limit it to some protocols");
         tab.field("Read mail (IMAP)").check();
         confirm("Create app password");
-        ImapClient.login(cluster.imapDoor(ANN), ANN, secrets().getFirst(), Wait.PATIENCE)
-                .close();
+        try (var imap = ImapClient.login(cluster.imapDoor(ANN), ANN, secrets().getFirst(), Wait.PATIENCE)) {
+            imap.append("INBOX", "(\\Deleted)", "Subject: Minutes\r\n\r\n".getBytes(UTF_8));
+            imap.select("INBOX");
+            imap.command("EXPUNGE");
+        }
         tab.await("li:has-text('Tablet'):has-text('IMAP')");
         assertThat(browser.download("Profile for iPhone")).contains(ANN);
         tab.inspect("security-devices", Look.PHONE_DARK);
@@ -205,6 +209,8 @@ record SettingsTrial(RunningSample cluster, ConsoleTab browser, WebmailTab tab) 
         browser.type("Passwort", PASSWORD);
         browser.submit("Anmelden");
         browser.await("html[lang=en] #menu");
+        browser.open("/my/deleted?folder=posteingang");
+        browser.await("tr:has-text('Minutes'):has-text('Posteingang')");
         for (String path : List.of(
                 "/account/second-factor",
                 "/account/ways",
