@@ -250,6 +250,28 @@ class SmimeSendingTest extends ScheduledFixture implements IncidentSink {
         assertThat(said).contains("id-smime-aa-encrypKeyPref", "1.3.6.1.4.1.311.16.4");
     }
 
+    /// RFC 6979: with a random nonce the signatures would differ.
+    @Test
+    void anEllipticKeySignsTheSameContentTheSameWay() throws Exception {
+        var pair = KeyPairGenerator.getInstance("EC").generateKeyPair();
+        var later = Instant.parse("2021-01-01T00:00:00Z");
+        give(
+                from,
+                request(from)
+                        .keys(pair)
+                        .valid(later, later.plus(Duration.ofDays(8000)))
+                        .issuedBy(MailCertificates.INTERMEDIATE));
+        List<String> signatures = new ArrayList<>();
+        for (int n = 0; n < 2; n++) {
+            sendWell(write(SIGN + ", sentAt: '2040-03-04T05:06:07Z'", to("to", cid), ""));
+        }
+        for (Queued queued : queued()) {
+            signatures.add(text(queued).split("filename=\"smime.p7s\"")[1]);
+        }
+
+        assertThat(signatures).containsExactly(signatures.getFirst(), signatures.getFirst());
+    }
+
     @Test
     void noCopyNamesABlindRecipientButTheirOwn() throws Exception {
         String id = write(BOTH, to("to", bob.address()) + ", " + to("bcc", cid), "");

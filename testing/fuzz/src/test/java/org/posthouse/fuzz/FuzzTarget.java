@@ -11,6 +11,8 @@ import java.util.Locale;
 import java.util.NoSuchElementException;
 import java.util.stream.Stream;
 import org.posthouse.account.mime.Wrapper;
+import org.posthouse.account.smime.keys.Decryption.UndecryptedException;
+import org.posthouse.account.smime.keys.Pkcs12File;
 import org.posthouse.account.values.SetError;
 import org.posthouse.activesync.wbxml.WbxmlException;
 import org.posthouse.activesync.wbxml.WbxmlReader;
@@ -25,6 +27,7 @@ import org.posthouse.imap.CommandTarget;
 import org.posthouse.imap.ImapException;
 import org.posthouse.jmap.JsonTargets;
 import org.posthouse.jmap.RequestException;
+import org.posthouse.languages.InputRefusal;
 import org.posthouse.mail.RtfBody;
 import org.posthouse.migration.ews.EwsTarget;
 import org.posthouse.migration.files.ImportedFiles;
@@ -45,6 +48,8 @@ enum FuzzTarget {
     TNEF(input -> MailTargets.open(Wrapper.TNEF, input), NoSuchElementException.class),
     SIGNATURE(input -> MailTargets.open(Wrapper.SIGNED_DATA, input), NoSuchElementException.class),
     SMIME(SignedMailTarget::read, NoSuchElementException.class),
+    DECRYPTION(EncryptedMailTarget::decrypt, UndecryptedException.class),
+    PKCS12(input -> Pkcs12File.read(input, "a"), InputRefusal.class),
     RTF(input -> RtfBody.of(new String(input, ISO_8859_1)), IllegalArgumentException.class),
     SIEVE(MailTargets::script, SieveException.class),
     IMAP(CommandTarget::read, ImapException.class, IOException.class),
