@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.posthouse.budget.Computing;
 import org.posthouse.mail.Charsets;
 import org.posthouse.mail.FieldText;
 import org.posthouse.mail.MimePart;
@@ -62,7 +63,13 @@ public final class CalendarFiles {
     /// Writes a message that has the files of a message's calendars attached, or nothing if there are none.
     ///
     /// @return how many there are
-    public static int write(Body message, Duration within, OutputStream out) throws IOException {
+    public static int write(Body whole, Duration within, OutputStream out) throws IOException {
+        Body message = new Body(whole.length(), (at, into) -> {
+            if (at > Body.BLOCK_BYTES) {
+                Computing.giveWay(); // Virtual threads are not preempted.
+            }
+            return whole.read(at, into);
+        });
         List<MimePart> calendars = message.structure().all().stream()
                 .filter(CalendarFiles::isCalendar)
                 .toList();

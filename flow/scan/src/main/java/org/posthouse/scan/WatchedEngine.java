@@ -25,6 +25,7 @@ public final class WatchedEngine {
     private static final Duration TRIAL_EVERY = Duration.ofMinutes(5);
 
     private static final Duration TRIAL_BACKS_FINDS_FOR = Duration.ofSeconds(2);
+    private static final int SMALL_BYTES_MAX = 64 << 10;
     private static final Status OFFLINE = new Status(State.DOWN, "it is not online", Signatures.UNKNOWN);
     private static final Logger LOG = LoggerFactory.getLogger(WatchedEngine.class);
 
@@ -47,6 +48,10 @@ public final class WatchedEngine {
     private final Engine engine;
     private final Settings settings;
     private final Semaphore slots;
+
+    /// Large messages leave a quarter of the slots to small ones, which would otherwise wait behind a few slow scans.
+    private final Semaphore largeSlots;
+
     private final AtomicInteger outages = new AtomicInteger();
     private final RepeatedErrors errors = new RepeatedErrors();
     private volatile Status status = OFFLINE;
@@ -61,6 +66,7 @@ public final class WatchedEngine {
         this.engine = engine;
         this.settings = settings;
         this.slots = new Semaphore(settings.scansMax(), true);
+        this.largeSlots = new Semaphore(settings.scansMax() - settings.scansMax() / 4, true);
     }
 
     public String name() {
@@ -135,7 +141,8 @@ public final class WatchedEngine {
 
     EngineSelection.Candidate candidate() {
         Status now = status;
-        double scans = settings.scansMax() - slots.availablePermits() + slots.getQueueLength();
+        int waiting = slots.getQueueLength() + largeSlots.getQueueLength();
+        double scans = settings.scansMax() - slots.availablePermits() + waiting;
         return new EngineSelection.Candidate(
                 name,
                 now.state() == State.UP,
@@ -163,7 +170,8 @@ public final class WatchedEngine {
         if (before.state() != State.UP) {
             return opinion(ScanReport.unscanned(WorstCase.NO_ENGINE, before.reason()));
         }
-        if (!takeSlot(whole)) {
+        boolean large = body.length() > SMALL_BYTES_MAX;
+        if (!takeSlot(large, whole)) {
             return opinion(
                     ScanReport.unscanned(WorstCase.NO_ENGINE, "it is busy with " + settings.scansMax() + " scans"));
         }
@@ -178,6 +186,7 @@ public final class WatchedEngine {
             }
         } finally {
             slots.release();
+            largeSlots.release(large ? 1 : 0);
         }
         Watch current = watch;
         boolean cancelled = whole.passed() && whole.leftNanos() > 0;
@@ -205,9 +214,19 @@ public final class WatchedEngine {
     }
 
     /// Leaves time for the scan, or for another engine.
-    private boolean takeSlot(Deadline whole) {
+    private boolean takeSlot(boolean large, Deadline whole) {
+        long kept = whole.leftNanos() / 2;
+        if (large && !take(largeSlots, kept)) {
+            return false;
+        }
+        boolean taken = take(slots, whole.leftNanos() - kept);
+        largeSlots.release(large && !taken ? 1 : 0);
+        return taken;
+    }
+
+    private static boolean take(Semaphore slots, long nanos) {
         try {
-            return slots.tryAcquire(whole.leftNanos() / 2, TimeUnit.NANOSECONDS);
+            return slots.tryAcquire(nanos, TimeUnit.NANOSECONDS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;

@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,9 +38,15 @@ class ScannerTest {
         volatile boolean down;
 
         Fake(Duration timeout) {
+            this(timeout, 2, 10_000);
+        }
+
+        Fake(Duration timeout, int scansMax, long bytesMax) {
             int number = rig.engines.size() + 1;
             watched = rig.add(new WatchedEngine(
-                    "e" + number, this, new WatchedEngine.Settings(Purpose.VIRUS, 2, timeout, 10_000, number)));
+                    "e" + number,
+                    this,
+                    new WatchedEngine.Settings(Purpose.VIRUS, scansMax, timeout, bytesMax, number)));
         }
 
         Fake() {
@@ -96,6 +103,30 @@ class ScannerTest {
         assertThat(actions).hasToString("[DEFER, DEFER, DEFER, DEFER, DEFER, QUARANTINE]");
         fake.answer = CompletableFuture.completedFuture(ScanReport.CLEAN);
         assertThat(rig.scan(Rig.GOOD).clean()).isTrue();
+    }
+
+    @Test
+    void aSmallMessageDoesNotWaitForLargeOnes() throws Exception {
+        Fake fake = new Fake(Wait.PATIENCE, 4, Long.MAX_VALUE).hanging();
+        Body large = Body.of("Lunch\r\n".repeat(10_000).getBytes(UTF_8));
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor();
+                Deadline whole = new Deadline(Wait.PATIENCE)) {
+            List<Future<Opinion>> slow = Stream.generate(
+                            () -> threads.submit(() -> fake.watched.scan(large, "large", Origin.UNKNOWN, whole)))
+                    .limit(6)
+                    .toList();
+            Wait.until("all are scanned or wait", () -> fake.watched.candidate().load() == 1.5);
+
+            assertThat(fake.watched
+                            .scan(Body.of(new byte[1]), "small", Origin.UNKNOWN, whole)
+                            .report())
+                    .isEqualTo(ScanReport.CLEAN);
+            assertThat(slow).noneMatch(Future::isDone);
+            fake.answer.complete(ScanReport.CLEAN);
+            for (Future<Opinion> each : slow) {
+                assertThat(each.get().report()).isEqualTo(ScanReport.CLEAN);
+            }
+        }
     }
 
     @Test

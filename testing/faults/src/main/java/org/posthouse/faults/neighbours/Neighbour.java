@@ -212,6 +212,9 @@ final class Neighbour implements AutoCloseable {
             if (e.getMessage().contains("451 4.3.2")) {
                 return Outcome.TRY_LATER;
             }
+            if (e.getMessage().contains("550 5.7.1 refused by the content filter: unscanned (too-deep)")) {
+                return Outcome.TOO_LARGE;
+            }
             throw e;
         }
     }
