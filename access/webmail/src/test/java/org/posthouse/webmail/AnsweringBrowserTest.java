@@ -12,14 +12,20 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.posthouse.account.values.Ids;
 import org.posthouse.cluster.change.AddressingCommand;
 import org.posthouse.cluster.change.Command;
+import org.posthouse.cluster.directory.SendRight;
 import org.posthouse.jmap.web.WebClient;
+import org.posthouse.mail.Rights;
+import org.posthouse.mailstore.CommandId;
+import org.posthouse.mailstore.actions.Action;
 import org.posthouse.testkit.SampleMessages;
 import org.posthouse.testkit.Wait;
 
@@ -281,6 +287,45 @@ class AnsweringBrowserTest {
 
     private static JsonNode keywords(String id) {
         return ANN.call("Email/get", "'ids':['%s']".formatted(id)).at("/list/0/keywords");
+    }
+
+    @Test
+    void aTeamsMailIsNotAnsweredByAReplyThatWasCancelled() throws IOException {
+        WebClient eva = WebClient.of(FIXTURE);
+        String team = "desk." + eva.user();
+        FIXTURE.cluster.run(
+                new AddressingCommand.AddTeamMailbox(team, Optional.empty(), 0, "", List.of(eva.user()), SendRight.AS));
+        FIXTURE.add(team, "From: %s\r\nTo: %s\r\nSubject: Quote\r\n\r\nHow much?\r\n".formatted(BOB.user(), team));
+        long inbox = FIXTURE.store.mailbox(team, "INBOX").orElseThrow().id();
+        var grant = new Action.SetAcl(inbox, eva.user(), Action.Change.REPLACE, Rights.ALL);
+        var _ = FIXTURE.store.execute(CommandId.NONE, grant, Wait.PATIENCE);
+        try (MailTab member = MailTab.of(eva.user())) {
+            Locator teamInbox = member.find("a[data-account='%s']".formatted(Ids.account(team)))
+                    .first();
+            teamInbox.click();
+            member.openConversation("Quote");
+            member.button("Reply").click();
+            member.text().fill("Tomorrow");
+            member.button("Send later").click();
+            member.withText("dialog button", "Tomorrow morning").click();
+            member.withText(".tree a", "Scheduled").click();
+            member.openConversation("Re: Quote");
+            member.button("Cancel and edit").click();
+            member.text().waitFor();
+            member.button("Discard the draft").click();
+            member.leave("Delete");
+            member.page.reload();
+            teamInbox.click();
+            member.row("Quote").waitFor();
+            assertThat(member.row("Quote").locator(".mark")).hasCount(0);
+
+            member.undoSeconds(1);
+            member.openConversation("Quote");
+            member.button("Reply").click();
+            member.text().fill("Ten euros");
+            member.leave("Send");
+            assertThat(member.row("Quote").locator(".mark")).hasText("Answered");
+        }
     }
 
     @Test
