@@ -105,6 +105,9 @@ public final class SeededScheduler {
             while (failure == null && first.isAlive()) {
                 step();
             }
+            Throwable inStory = failure;
+            leaveMonitors();
+            failure = inStory;
             processes.forEach(SimProcess::kill);
             processes.forEach(SimProcess::closeResources);
         } finally {
@@ -112,6 +115,15 @@ public final class SeededScheduler {
             Thread.setDefaultUncaughtExceptionHandler(null);
         }
         return Optional.ofNullable(failure);
+    }
+
+    /// The JVM keeps each thread that waits at a monitor, and with it all memory of the run.
+    private void leaveMonitors() {
+        for (Thread waiting : List.copyOf(atMonitors)) {
+            ready.clear();
+            waiting.interrupt();
+            List.copyOf(ready).forEach(this::proceed);
+        }
     }
 
     private void step() {
@@ -142,6 +154,10 @@ public final class SeededScheduler {
             after(Duration.ofNanos(stall), () -> ready.add(strand));
             return;
         }
+        proceed(strand);
+    }
+
+    private void proceed(Strand strand) {
         nanos += STEP_NANOS;
         enter(strand.owner);
         thread = strand.virtual;
