@@ -126,11 +126,6 @@ class PhoneRequestTest {
                 .isEqualTo(102);
         assertThat(status("Sync", HexFormat.of().parseHex("03016a0045" + "0f".repeat(WbxmlReader.ELEMENTS_MAX) + "01")))
                 .isEqualTo(102);
-        for (String piece : List.of("036100", "0300")) {
-            String value = piece.repeat(WbxmlReader.ELEMENTS_MAX + 1);
-            assertThat(status("Sync", HexFormat.of().parseHex("03016a0045" + value + "01")))
-                    .isEqualTo(102);
-        }
     }
 
     @Test

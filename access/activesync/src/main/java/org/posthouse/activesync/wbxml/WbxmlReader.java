@@ -54,7 +54,10 @@ public final class WbxmlReader {
         if (code < FIRST_TAG || code >= HAS_CONTENT) {
             throw new WbxmlException("unexpected token " + token + " at byte " + (at - 1));
         }
-        count(depth);
+        if (depth > DEPTH_MAX || ++elements > ELEMENTS_MAX) {
+            throw new WbxmlException("more than " + DEPTH_MAX + " levels or " + ELEMENTS_MAX + " elements");
+        }
+        Budget.spend(ELEMENT_STEPS);
         Budget.hold(ELEMENT_BYTES);
         Element element = new Element(Tag.of(page, code));
         if (token != code) {
@@ -63,26 +66,13 @@ public final class WbxmlReader {
         return element;
     }
 
-    private void count(int depth) {
-        if (depth > DEPTH_MAX || ++elements > ELEMENTS_MAX) {
-            throw new WbxmlException("more than " + DEPTH_MAX + " levels or " + ELEMENTS_MAX + " elements");
-        }
-        Budget.spend(ELEMENT_STEPS);
-    }
-
-    /// A value may come in several pieces. Each but the first counts as an element.
+    /// A value may come in several pieces.
     private void readContent(Element element, int depth) {
         ByteArrayOutputStream joined = null;
-        int pieces = 0;
         for (int token = token(); token != END; token = token()) {
             if (token != STR_I && token != OPAQUE) {
                 element.add(element(token, depth + 1));
-                continue;
-            }
-            if (++pieces > 1) {
-                count(depth);
-            }
-            if (element.bytes().length == 0) {
+            } else if (element.bytes().length == 0) {
                 element.set(token == STR_I ? Element.Form.STRING : Element.Form.OPAQUE, piece(token, 1));
             } else {
                 if (joined == null) {

@@ -47,16 +47,13 @@ final class PhoneCases {
                 PhoneXml.parse(START.formatted("<Add>".repeat(levels) + leaves + "</Add>".repeat(levels))));
     }
 
-    /// One large value in as many pieces as the reader takes.
+    /// One value in millions of pieces of one byte.
     private static byte[] pieces() {
         byte[] small = PhoneCodec.encode(PhoneXml.parse(START.formatted("<Count>1</Count>")));
         int ends = small.length - 2;
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.write(small, 0, ends);
-        int pieces = WbxmlReader.ELEMENTS_MAX - 3;
-        out.writeBytes(("\u0003" + "a".repeat(PIECES_BYTES / pieces - 2) + "\0")
-                .repeat(pieces)
-                .getBytes(UTF_8));
+        out.writeBytes("\u0003a\0".repeat(PIECES_BYTES / 3).getBytes(UTF_8));
         out.writeBytes(Arrays.copyOfRange(small, ends, small.length));
         return out.toByteArray();
     }
