@@ -16,6 +16,9 @@ import org.posthouse.mail.MimeScanner;
 public record Body(long length, Source source) {
     static final int BLOCK_BYTES = 32 << 10;
 
+    /// Most mail is no larger, and is read in a moment.
+    static final int SMALL_BYTES_MAX = 64 << 10;
+
     @FunctionalInterface
     public interface Source {
         /// Reads from an offset before the end.

@@ -63,13 +63,22 @@ public final class CalendarFiles {
     /// Writes a message that has the files of a message's calendars attached, or nothing if there are none.
     ///
     /// @return how many there are
-    public static int write(Body whole, Duration within, OutputStream out) throws IOException {
-        Body message = new Body(whole.length(), (at, into) -> {
-            if (at > Body.BLOCK_BYTES) {
-                Computing.giveWay(); // Virtual threads are not preempted.
-            }
-            return whole.read(at, into);
-        });
+    public static int write(Body message, Duration within, OutputStream out) throws IOException {
+        if (message.length() <= Body.SMALL_BYTES_MAX) {
+            return search(message, within, out);
+        }
+        try (Deadline deadline = new Deadline(within)) {
+            Body inTurns = new Body(message.length(), (at, into) -> {
+                Computing.giveWay();
+                deadline.check();
+                return message.read(at, into);
+            });
+            // Virtual threads are not preempted.
+            return Computing.MAIL.run(within.multipliedBy(2), () -> search(inTurns, within, out));
+        }
+    }
+
+    private static int search(Body message, Duration within, OutputStream out) throws IOException {
         List<MimePart> calendars = message.structure().all().stream()
                 .filter(CalendarFiles::isCalendar)
                 .toList();

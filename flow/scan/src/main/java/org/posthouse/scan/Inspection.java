@@ -32,7 +32,6 @@ import org.posthouse.mail.Octets;
 final class Inspection {
     private static final int HEAD_BYTES = 4096;
     private static final int NOTES_MAX = 20;
-    private static final int QUICK_BYTES_MAX = 64 << 10;
     private static final int NAME_CHARS_SHOWN = 120;
     private static final int ENCODED_MESSAGES_DEPTH_MAX = 10;
 
@@ -68,7 +67,7 @@ final class Inspection {
     }
 
     ScanReport run(Body body, Origin origin) throws IOException {
-        if (body.length() <= QUICK_BYTES_MAX) {
+        if (body.length() <= Body.SMALL_BYTES_MAX) {
             MimePart message = body.structure();
             if (message.all().stream().allMatch(part -> part.multipart() || isText(part))) {
                 return inspect(body, message, origin);

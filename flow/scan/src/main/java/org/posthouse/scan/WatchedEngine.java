@@ -25,7 +25,6 @@ public final class WatchedEngine {
     private static final Duration TRIAL_EVERY = Duration.ofMinutes(5);
 
     private static final Duration TRIAL_BACKS_FINDS_FOR = Duration.ofSeconds(2);
-    private static final int SMALL_BYTES_MAX = 64 << 10;
     private static final Status OFFLINE = new Status(State.DOWN, "it is not online", Signatures.UNKNOWN);
     private static final Logger LOG = LoggerFactory.getLogger(WatchedEngine.class);
 
@@ -170,7 +169,7 @@ public final class WatchedEngine {
         if (before.state() != State.UP) {
             return opinion(ScanReport.unscanned(WorstCase.NO_ENGINE, before.reason()));
         }
-        boolean large = body.length() > SMALL_BYTES_MAX;
+        boolean large = body.length() > Body.SMALL_BYTES_MAX;
         if (!takeSlot(large, whole)) {
             return opinion(
                     ScanReport.unscanned(WorstCase.NO_ENGINE, "it is busy with " + settings.scansMax() + " scans"));
