@@ -13,12 +13,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.budget.Computing;
+import org.posthouse.cluster.change.Command;
+import org.posthouse.cluster.values.Reply;
+import org.posthouse.formats.JsonMappers;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkServer;
 import org.posthouse.link.LinkService;
@@ -34,6 +39,7 @@ import org.posthouse.operations.client.StatusPoll;
 import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.SampleCluster;
 import org.posthouse.testkit.FreePorts;
+import org.posthouse.testkit.Wait;
 
 /// Commands tell a node that is slow from one that is not there.
 class BusyNodeTest {
@@ -99,6 +105,44 @@ class BusyNodeTest {
                             .newest())
                     .isPresent();
         }
+    }
+
+    /// As when the first node's disk hangs, so that it cannot learn of a new coordinator.
+    @Test
+    void aNodeThatConnectsWhileAnotherFailsIsAskedNext(@TempDir Path dir) throws IOException {
+        int base = FreePorts.base(List.of("127.0.0.11", "127.0.0.12"), List.of(801));
+        folder = ClusterFolder.create(dir, new SampleCluster("two", UUID.randomUUID(), 0, base, 2, 1, 0, 1, List.of()));
+        Semaphore asked = new Semaphore(0);
+        try (ClusterControl control = ClusterControl.open(folder);
+                LinkServer _ = coordinator("n1", new InetSocketAddress("127.0.0.11", base + 801), () -> {
+                    asked.release();
+                    Wait.until("n2 has a link", () -> control.standing().size() == 2);
+                    throw new IOException("this node knows no coordinator at present");
+                })) {
+            var reply = new FutureTask<>(() -> control.submit(new Command.AddDomain("example.net")));
+            Thread.startVirtualThread(reply);
+            Wait.until("n1 is asked", asked::tryAcquire);
+            try (LinkServer _ = coordinator(
+                    "n2",
+                    new InetSocketAddress("127.0.0.12", base + 801),
+                    () -> JsonMappers.DATA.writeValueAsBytes(Reply.done("added")))) {
+                assertThat(reply).succeedsWithin(Wait.PATIENCE).isEqualTo(Reply.done("added"));
+            }
+        }
+        assertThat(asked.availablePermits()).as("further calls at n1").isZero();
+    }
+
+    private LinkServer coordinator(String name, InetSocketAddress at, Computing.Work<byte[]> answer)
+            throws IOException {
+        LinkServices services = new LinkServices();
+        services.register("submit", LinkServices::everyone, new LinkService() {
+            @Override
+            public byte[] call(Link from, Opening head, byte[] request) throws IOException {
+                return answer.run();
+            }
+        });
+        return LinkServer.start(
+                at, PeerIdentity.load(folder.process(name).resolve("tls")), services, LinkSettings.DEFAULT);
     }
 
     /// Answers one call for each permit of [#answers].

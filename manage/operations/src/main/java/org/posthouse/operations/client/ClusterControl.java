@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.posthouse.admin.Audit;
 import org.posthouse.admin.Authorization;
 import org.posthouse.admin.Caller;
@@ -82,7 +83,7 @@ public final class ClusterControl implements AutoCloseable {
     private final Optional<CommandAudit> audit = CommandAudit.current();
     private final ImageReader images = new ImageReader(this::ask);
     private boolean majorityAwaited;
-    private volatile Set<String> late = Set.of(); // at the last status; these are asked last
+    private volatile Set<String> late = Set.of(); // at the last status or call; these are asked last
 
     /// No node answered; one may in a moment.
     public static final class NoAnswerException extends IOException {
@@ -470,14 +471,16 @@ public final class ClusterControl implements AutoCloseable {
     }
 
     /// Makes a call of the cluster service, which keeps its own audit. A node that stalls loses its link, and is then
-    /// asked once more.
+    /// asked once more. So are the nodes whose links came up only while others were being asked.
     private <Q, A> A ask(LinkCall<Q, A> call, Q request) throws IOException {
         Calls unaudited = new Calls(new OperatorRoutes(this, link -> link), Background.system());
-        Link first = anyNode();
+        List<Link> asked = inOrderOfAsking();
         try {
             return unaudited.call(call, request);
         } catch (NoAnswerException e) {
-            if (first.up() || e.getCause() instanceof RemoteException) {
+            if (!asked.containsAll(links.standing())) {
+                late = asked.stream().map(Link::peer).collect(Collectors.toSet());
+            } else if (asked.getFirst().up() || e.getCause() instanceof RemoteException) {
                 throw e;
             }
             return unaudited.call(call, request);
@@ -492,7 +495,7 @@ public final class ClusterControl implements AutoCloseable {
         return node;
     }
 
-    /// Waits for a link, and returns all that stand. Nodes that were late at the last status come last.
+    /// Waits for a link, and returns all that stand. Nodes that were late come last.
     List<Link> inOrderOfAsking() throws IOException {
         Link first = anyNode();
         List<Link> nodes = new ArrayList<>(List.of(first));
