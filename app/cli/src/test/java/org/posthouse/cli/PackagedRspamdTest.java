@@ -167,6 +167,8 @@ class PackagedRspamdTest {
                 .doesNotContain("HFILTER");
         assertThat(result("nameless", "sales@example.org", RELAYED.replace(".2.1", ".2.2")))
                 .contains("R_SPF_FAIL", "HFILTER_HOSTNAME_UNKNOWN");
+        // The lessons need two in the inbox. What came directly has failed SPF, and is in Junk.
+        assertThat(result("second", "sales@example.org", RELAYED)).contains("R_SPF_ALLOW");
         type("forward set ann ann@home.example").done();
         // Rspamd skips this one, so the gateway's flag alone decides.
         assertThat(result("flagged", "abuse@example.org", RELAYED + "X-Spam-Flag: YES\r\n"))
