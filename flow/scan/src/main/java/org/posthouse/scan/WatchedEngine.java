@@ -171,8 +171,8 @@ public final class WatchedEngine {
         }
         boolean large = body.length() > Body.SMALL_BYTES_MAX;
         if (!takeSlot(large, whole)) {
-            return opinion(
-                    ScanReport.unscanned(WorstCase.NO_ENGINE, "it is busy with " + settings.scansMax() + " scans"));
+            int running = settings.scansMax() - slots.availablePermits();
+            return opinion(ScanReport.unscanned(WorstCase.NO_ENGINE, "it is busy with " + running + " scans"));
         }
         ScanReport report;
         try (Deadline deadline = new Deadline(settings.timeout())) {

@@ -3,11 +3,15 @@ package org.posthouse.scan;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -49,6 +53,22 @@ class CalendarFilesTest {
     void findsAFileHoweverItIsWritten(String lines) throws IOException {
         assertThat(files("Content-Type: text/calendar||" + lines)).containsExactly("a.exe Soup");
         assertThat(CalendarFiles.of(lines.replace("|", "\r\n"))).hasSize(1).isEqualTo(CalendarFiles.of(FILE));
+    }
+
+    @Test
+    void largeMailIsSearchedOffTheRequestsThreadAndWithinItsTime() {
+        Body large =
+                Body.of(("Content-Type: text/calendar\r\n\r\n" + "X-A:b\r\n".repeat(20_000) + FILE).getBytes(UTF_8));
+        Body watched = new Body(large.length(), (at, into) -> {
+            assertThat(Thread.currentThread().isVirtual()).isFalse();
+            return large.read(at, into);
+        });
+        var search = new FutureTask<>(() -> CalendarFiles.write(watched, Wait.PATIENCE, new ByteArrayOutputStream()));
+        Thread.startVirtualThread(search);
+
+        assertThat(search).succeedsWithin(Wait.PATIENCE).isEqualTo(1);
+        assertThatThrownBy(() -> CalendarFiles.write(large, Duration.ZERO, new ByteArrayOutputStream()))
+                .isInstanceOf(InterruptedIOException.class);
     }
 
     @Test

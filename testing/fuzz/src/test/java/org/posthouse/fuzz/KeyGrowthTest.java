@@ -74,7 +74,7 @@ class KeyGrowthTest {
                 new DEROctetString(new byte[1])));
     }
 
-    /// Has the same parts whichever comes first.
+    /// Names of one length differ only in the order of their parts, which is the costliest to compare.
     private static X500Name name(int parts, int first) {
         return new X500Name(IntStream.range(0, parts)
                 .mapToObj(k -> new RDN(BCStyle.CN, new DERUTF8String("n" + (first + k) % parts)))

@@ -471,7 +471,7 @@ public final class ClusterControl implements AutoCloseable {
     }
 
     /// Makes a call of the cluster service, which keeps its own audit. A node that stalls loses its link, and is then
-    /// asked once more. So are the nodes whose links came up only while others were being asked.
+    /// asked once more. If more links have come up meanwhile, the second try begins with those.
     private <Q, A> A ask(LinkCall<Q, A> call, Q request) throws IOException {
         Calls unaudited = new Calls(new OperatorRoutes(this, link -> link), Background.system());
         List<Link> asked = inOrderOfAsking();
