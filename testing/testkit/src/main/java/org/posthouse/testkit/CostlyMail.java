@@ -11,6 +11,8 @@ import org.posthouse.testkit.growth.Shapes;
 public enum CostlyMail {
     /// 10,000 files, 59 multiparts deep.
     PARTS,
+    /// 8,900 files, 49 multiparts deep: just within the limits of the content filter.
+    PARTS_WITHIN_LIMITS,
     /// Four million lines that are compared with 59 boundaries each.
     BOUNDARIES,
     /// 900,000 parameters of media types.
@@ -46,7 +48,8 @@ public enum CostlyMail {
 
     public String message() {
         return switch (this) {
-            case PARTS -> nested(59) + Shapes.text("«Content-Type: a/b; name=§¶¶a¶--b58x¶»", 9_900);
+            case PARTS -> files(9_900, 59);
+            case PARTS_WITHIN_LIMITS -> files(8_900, 49);
             case BOUNDARIES -> nested(59) + "\r\n" + "--b99x\r\n".repeat(4_000_000);
             case PARAMETERS ->
                 nested(1)
@@ -91,6 +94,10 @@ public enum CostlyMail {
 
     private String nested(int depth) {
         return header() + Shapes.text("«Content-Type: multipart/mixed; boundary=b№x¶¶--b№x¶»", depth);
+    }
+
+    private String files(int count, int depth) {
+        return nested(depth) + Shapes.text("«Content-Type: a/b; name=§¶¶a¶--b" + (depth - 1) + "x¶»", count);
     }
 
     private String html(String html) {

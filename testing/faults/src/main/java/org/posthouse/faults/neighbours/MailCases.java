@@ -21,7 +21,8 @@ final class MailCases {
                     Stream.of(
                             new CostlyCase("mime-get", user -> get(user, CostlyMail.PARTS.message())),
                             new CostlyCase("mime-header", user -> get(user, CostlyMail.ADDRESSES.message())),
-                            new CostlyCase("mime-delivery", _ -> deliver(CostlyMail.PARTS.message())),
+                            new CostlyCase("mime-refusal", _ -> deliver(CostlyMail.PARTS.message())),
+                            new CostlyCase("mime-delivery", _ -> deliver(CostlyMail.PARTS_WITHIN_LIMITS.message())),
                             new CostlyCase("imap-envelope", MailCases::envelope),
                             new CostlyCase("imap-thread", MailCases::thread),
                             new CostlyCase("sieve", MailCases::sieve),
