@@ -11,7 +11,7 @@ import org.posthouse.testkit.growth.Shapes;
 public enum CostlyMail {
     /// 10,000 files, 59 multiparts deep.
     PARTS,
-    /// 8,900 files, 49 multiparts deep: just within the limits of the content filter.
+    /// 4,400 files, 49 multiparts deep: just within the limits of the content filter, which counts parts and names.
     PARTS_WITHIN_LIMITS,
     /// Four million lines that are compared with 59 boundaries each.
     BOUNDARIES,
@@ -49,7 +49,7 @@ public enum CostlyMail {
     public String message() {
         return switch (this) {
             case PARTS -> files(9_900, 59);
-            case PARTS_WITHIN_LIMITS -> files(8_900, 49);
+            case PARTS_WITHIN_LIMITS -> files(4_400, 49);
             case BOUNDARIES -> nested(59) + "\r\n" + "--b99x\r\n".repeat(4_000_000);
             case PARAMETERS ->
                 nested(1)
