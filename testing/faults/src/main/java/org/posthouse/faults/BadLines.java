@@ -14,7 +14,6 @@ import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.ClusterStatus.VirtualServer;
 import org.posthouse.testkit.MachineCluster;
 import org.posthouse.testkit.MachineLink;
-import org.posthouse.testkit.MachineRoom;
 import org.posthouse.testkit.SiteLink;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -160,7 +159,7 @@ final class BadLines extends Rounds {
         measurePause(kill ? "a failover on forgotten connections" : "forgotten connections", PAUSE_GOAL, () -> {
             int forgotten = 0;
             for (String node : NODES) {
-                forgotten += new MachineRoom(machines()).forgetConnections(node, REPLICATION_PORT);
+                forgotten += machines().room().forgetConnections(node, REPLICATION_PORT);
             }
             report().fault(forgotten >= 12, "%d connections are forgotten: two from each node to each", forgotten);
             if (kill) {

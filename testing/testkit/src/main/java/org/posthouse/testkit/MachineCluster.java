@@ -43,6 +43,7 @@ public final class MachineCluster extends RunningCluster {
     private final Map<String, String> javaOptions = new TreeMap<>();
     private final List<Host> hosts = new ArrayList<>();
     private final List<Door> doors = new ArrayList<>();
+    private final MachineRoom room = new MachineRoom(this);
     private String operator = "n1";
     private Optional<String> upgradeTo = Optional.empty();
 
@@ -397,6 +398,10 @@ public final class MachineCluster extends RunningCluster {
         delete(machine(node).resolve("node"));
         Files.deleteIfExists(machine(node).resolve("node.json"));
         join(node);
+    }
+
+    public MachineRoom room() {
+        return room;
     }
 
     @Override

@@ -27,8 +27,7 @@ public final class MachineRoom {
     /// A copy of a machine's disk.
     public record Snapshot(String machine, Path copy) {}
 
-    /// Each cluster takes one at most.
-    public MachineRoom(MachineCluster cluster) {
+    MachineRoom(MachineCluster cluster) {
         this.cluster = cluster;
     }
 

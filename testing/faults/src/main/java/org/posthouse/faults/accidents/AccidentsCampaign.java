@@ -15,7 +15,6 @@ import org.posthouse.faults.Campaign;
 import org.posthouse.faults.Ledger;
 import org.posthouse.faults.accidents.Scene.Stage;
 import org.posthouse.testkit.MachineCluster;
-import org.posthouse.testkit.MachineRoom;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -121,7 +120,7 @@ public final class AccidentsCampaign extends Campaign {
         try {
             MachineCluster cluster = machines(needs::start);
             report().say("machines in %s", cluster.folder());
-            return Optional.of(new Stage(cluster, new MachineRoom(cluster), new Ledger()));
+            return Optional.of(new Stage(cluster, cluster.room(), new Ledger()));
         } catch (IOException e) {
             report().failed(accident.name() + ": its cluster did not start: " + e.getMessage());
             results.row(accident.name(), "FAILED", "", "");

@@ -44,7 +44,7 @@ final class FaultInjector {
     FaultInjector(Campaign campaign, MachineCluster cluster, ClientHistory history, CountDownLatch stop) {
         this.campaign = campaign;
         this.cluster = cluster;
-        this.room = new MachineRoom(cluster);
+        this.room = cluster.room();
         this.history = history;
         this.report = campaign.report();
         this.stop = stop;
