@@ -91,8 +91,12 @@ class PhoneMailHabitsTest {
     }
 
     private void markDraft(int flag) {
+        markDraft(Action.Change.ADD, flag);
+    }
+
+    private void markDraft(Action.Change change, int flag) {
         var _ = FIXTURE.execute(new Action.StoreFlags(
-                FIXTURE.mailboxId(ann.user, "Drafts"), FIRST, Action.Change.ADD, Flags.of(flag), OptionalLong.empty()));
+                FIXTURE.mailboxId(ann.user, "Drafts"), FIRST, change, Flags.of(flag), OptionalLong.empty()));
     }
 
     private void removeDraft() {
@@ -117,6 +121,23 @@ class PhoneMailHabitsTest {
         assertThat(onlyItem(drafts).text("Body/Data")).startsWith("Regards");
         assertThat(onlyItem(drafts).has("Attachment")).isEqualTo(!expunged);
         assertThat(onlyId(drafts)).isNotEqualTo(id);
+    }
+
+    @Test
+    void aRefusedDraftThatIsUndeletedBeforeTheRepeatDoesNotLeaveWithItsOldText() throws IOException {
+        PhoneFolder drafts = draftFromTheDesk();
+        String command = sending(change(onlyId(drafts), "", words("Regards")));
+        markDraft(Flags.DELETED);
+        drafts.ask(command);
+        markDraft(Action.Change.REMOVE, Flags.DELETED);
+
+        assertThat(drafts.sync(command).texts("Responses/Change/Status")).containsExactly("8");
+
+        assertThat(arrived()).isEmpty();
+        assertThat(own("Drafts")).hasSize(2);
+        assertThat(drafts.settle().items().values())
+                .extracting(item -> item.text("Body/Data").strip())
+                .containsExactlyInAnyOrder("See the file.", "Regards");
     }
 
     @Test

@@ -120,7 +120,7 @@ record Drafts(PhoneCall call, Mailbox mailbox, Map<Long, Optional<Flags>> writte
                         .orElse(0L);
                 var _ = store(point, command, copy, present, Optional.of(id));
             }
-            throw new StatusException(SyncPoint.NOT_FOUND, "another client has removed the draft");
+            throw removed();
         }
         if (!sends(command)
                 && present.isPresent()
@@ -128,9 +128,13 @@ record Drafts(PhoneCall call, Mailbox mailbox, Map<Long, Optional<Flags>> writte
             Flags had = present.get().row().flags();
             Flags wanted = MailWriter.flags(command.required("ApplicationData"), had);
             present.get().setFlags(call, had.has(Flags.SEEN) ? wanted.plus(Flags.of(Flags.SEEN)) : wanted);
-        } else if (editsContent(command)) {
-            var _ = store(point, command, shown, present, Optional.empty());
+        } else if (editsContent(command) && store(point, command, shown, present, Optional.empty()) != shown) {
+            throw removed(); // The draft was undeleted since an earlier attempt put the edit into another.
         }
+    }
+
+    private static StatusException removed() {
+        return new StatusException(SyncPoint.NOT_FOUND, "another client has removed the draft");
     }
 
     /// Gmail sends each draft back as it got it, and always as unread. A new version would pull the draft away from the
@@ -188,7 +192,7 @@ record Drafts(PhoneCall call, Mailbox mailbox, Map<Long, Optional<Flags>> writte
     ///
     /// @param base has what the phone does not name
     /// @param newName by which a repeat finds it, if it is a new draft
-    /// @return the UID in its id
+    /// @return the UID in its id; for a repeat, in that of the draft that the first attempt wrote
     private long store(SyncPoint point, Element command, long shown, Optional<MailItem> base, Optional<String> newName)
             throws IOException {
         String folderId = MailFolders.id(call, mailbox);
@@ -221,10 +225,11 @@ record Drafts(PhoneCall call, Mailbox mailbox, Map<Long, Optional<Flags>> writte
         });
         MailPosition position = MailPosition.parse(point.position()).orElseThrow();
         boolean heard = present.map(item -> position.knows(item.row())).orElse(shown == 0);
-        if (command.is("Add") || newName.isEmpty()) {
+        long stored = answer.path("shown").asLong();
+        if (command.is("Add") || (newName.isEmpty() && stored == shown)) {
             written.put(answer.path("uid").asLong(), Optional.of(flags).filter(_ -> heard));
         }
-        return answer.path("shown").asLong();
+        return stored;
     }
 
     /// Only adds the message if there is none to replace, or another client has just removed that.
