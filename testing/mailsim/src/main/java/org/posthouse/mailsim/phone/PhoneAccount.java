@@ -30,6 +30,9 @@ public final class PhoneAccount {
     /// Held by the desktop, and by the phone while it changes folders, which would make the desktop's commands fail.
     final Lock folders = new ReentrantLock(true);
 
+    /// Drafts whose sending has failed, and how often the user has sent one with that label since.
+    final Map<String, Integer> sendsAfterFailure = new TreeMap<>();
+
     private int names;
 
     public PhoneAccount(Persona user, Expectations story) {

@@ -76,6 +76,9 @@ final class QueuedEdit {
         if (firstTick == 0) {
             firstTick = expected.now();
             firstNanos = System.nanoTime();
+            if (sends() && account.sendsAfterFailure.containsKey(item.label)) {
+                countSendAfterFailure();
+            }
         }
         note(expected, writes, fields, true);
         if (!sends()) {
@@ -90,6 +93,13 @@ final class QueuedEdit {
             recipient.expected.forget(item.label);
         }
         triedAtRisk |= account.story.atRisk;
+    }
+
+    /// A refused edit becomes a second draft. If the desktop undeletes the first, the user can send both.
+    private void countSendAfterFailure() {
+        if (account.sendsAfterFailure.merge(item.label, 1, Integer::sum) > 1) {
+            recipient.expected.forget(item.label);
+        }
     }
 
     private void note(
@@ -127,6 +137,7 @@ final class QueuedEdit {
     void dropped() {
         if (sends() && verb != Verb.SEND && firstTick != 0) {
             account.expected.forget(item.label); // It may be among the sent messages, and still a draft.
+            account.sendsAfterFailure.putIfAbsent(item.label, 0);
         }
         end(false);
     }
