@@ -10,11 +10,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.posthouse.faults.runner.ClientThreads;
 import org.posthouse.faults.runner.FaultRound;
 import org.posthouse.faults.runner.Rounds;
+import org.posthouse.faults.runner.Runner;
 import org.posthouse.faults.runner.Workload;
 import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.MarkedMessage;
+import org.posthouse.testkit.Polling;
 import org.posthouse.testkit.Pop3Client;
 import org.posthouse.testkit.RunningCluster;
 import picocli.CommandLine.Option;
@@ -116,13 +119,20 @@ final class Pop3Downloads extends Workload {
         client.send(IntStream.rangeClosed(half + 1, messages)
                 .mapToObj(number -> "RETR " + number + "\r\nDELE " + number)
                 .toArray(String[]::new));
-        for (int number = half + 1; number <= messages; number++) {
-            client.ok();
-            if (number == half + 1 && Moment.of(round.number()) != Moment.AT_QUIT) {
-                round.strike();
-            }
+        client.ok();
+        Runner.Step download = () -> {
             take(client);
             client.ok();
+            for (int number = half + 2; number <= messages; number++) {
+                client.ok();
+                take(client);
+                client.ok();
+            }
+        };
+        if (Moment.of(round.number()) == Moment.AT_QUIT) {
+            download.run();
+        } else {
+            strikeBefore(download, round);
         }
         report().expect(
                         client.lines("LIST").equals(listed.subList(messages, listed.size())),
@@ -134,6 +144,26 @@ final class Pop3Downloads extends Workload {
         }
         client.ok();
         left = uidls.subList(messages, uidls.size());
+    }
+
+    /// The download goes on as soon as the fault is in force. [FaultRound#strike] returns only after other workloads'
+    /// checks, which can take longer than a front end waits for a client to read.
+    private static void strikeBefore(Runner.Step download, FaultRound round) throws IOException {
+        try (ClientThreads reader = new ClientThreads(_ -> {})) {
+            reader.start("the POP3 client", () -> {
+                Polling.await(
+                        "the fault is in force",
+                        REPLY_LIMIT,
+                        Duration.ofMillis(1),
+                        () -> round.blow().struckNanos() != 0);
+                download.run();
+            });
+            round.strike();
+            reader.stop();
+            if (!reader.failures().isEmpty()) {
+                throw new IOException(reader.failures().getFirst());
+            }
+        }
     }
 
     private void logIn(Pop3Client client) throws IOException {
